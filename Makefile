@@ -85,11 +85,11 @@ test-long-cluster: ### run the cluster tests with `long` in their path
 
 test-long-node: ### run the end-to-end tests that CI leaves out, except for kills and upgrades
 	@tests/runner --build-only integration
-	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long -m 'not upgrade' --ignore long/test_kills.py"
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long -m 'not upgrade' --ignore long/test_kills.py --ignore long/test_updates.py"
 
-test-long-kills: ### kill the members of real databases on the real node, and compare what happens with the verdicts
+test-long-kills: ### kill and update real databases on the real node, and compare what happens with the verdicts
 	@tests/runner --build-only integration
-	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS=long/test_kills.py
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long/test_kills.py long/test_updates.py"
 
 test-long-upgrades: ### upgrade from and roll back to each release on the real node; RELEASES selects some
 	@tests/runner --build-only integration

@@ -14,17 +14,42 @@
 # nested       components that are a database of another engine
 # clientPort   a pod that declares it is taken to use the default ports
 # peerPorts    ports for replication, elections and gossip; the first is always in use
+# dataVariable a variable that only its server has, which identifies it under an image of any name
+# removeMember how to take {pod} out of the membership; until then the member counts for the quorum, also without a pod
+# listsMembers its membership is the list of servers in its settings, so a restart with another list changes it
+# leavesQuorum a member that is shut down leaves the quorum by itself
+# majorVersions
+#              a new major version cannot read its files, or converts them for good
+# twoPartMajors
+#              its major versions have two numbers, such as 8.4
+# noDowngrade  an earlier minor version cannot read the files of a later one
 #
-# An engine inherits its components and its peer ports from one whose name it starts with.
-cassandra: {names: [cassandra], ports: [9042], replication: Sharded, clientPort: 9042, peerPorts: [7000, 7001]}
+# An engine inherits its components, its peer ports and the last six facts from one whose name it starts with.
+cassandra:
+  names: [cassandra]
+  ports: [9042]
+  replication: Sharded
+  clientPort: 9042
+  peerPorts: [7000, 7001]
+  removeMember: "run `nodetool decommission` in {pod}"
 chroma: {names: [chroma, chromadb]}
 clickhouse:
   names: [clickhouse, clickhouse-server]
   nested: {keeper: clickhouse-keeper}
   clientPort: 8123
   peerPorts: [9009, 9000, 9010]
-clickhouse-keeper: {names: [clickhouse-keeper], clientPort: 9181, peerPorts: [9234, 9444]}
-cockroachdb: {names: [cockroach, cockroachdb], ports: [26257], replication: Sharded, clientPort: 26257, peerPorts: [26257, 26258]}
+clickhouse-keeper:
+  names: [clickhouse-keeper]
+  clientPort: 9181
+  peerPorts: [9234, 9444]
+  removeMember: "remove {pod} with `reconfig`"
+cockroachdb:
+  names: [cockroach, cockroachdb]
+  ports: [26257]
+  replication: Sharded
+  clientPort: 26257
+  peerPorts: [26257, 26258]
+  removeMember: "run `cockroach node decommission` for {pod}"
 couchdb: {names: [couchdb], clientPort: 5984, peerPorts: [4369, 9100]}
 elasticsearch:
   names: [elasticsearch]
@@ -33,7 +58,17 @@ elasticsearch:
   auxiliary: &search-auxiliary [client, coordinating, coordinating-only, dashboards, ingest, kibana]
   clientPort: 9200
   peerPorts: [9300]
-etcd: {names: [etcd], ports: [2379], clientPort: 2379, peerPorts: [2380]}
+  removeMember: "exclude {pod} from shard allocation and from voting"
+  majorVersions: true
+  noDowngrade: true
+etcd:
+  names: [etcd]
+  ports: [2379]
+  clientPort: 2379
+  peerPorts: [2380]
+  dataVariable: ETCD_DATA_DIR
+  removeMember: "run `etcdctl member remove` with the ID that `etcdctl member list` shows for {pod}"
+  noDowngrade: true
 kafka:
   names: [cp-kafka, kafka]
   replication: Sharded
@@ -41,9 +76,23 @@ kafka:
   auxiliary: [connect, mirror-maker, schema-registry]
   clientPort: 9092
   peerPorts: [9092, 9090, 9091, 9093, 9094]
-mariadb: {names: [mariadb], replication: PrimaryReplica, clientPort: 3306, peerPorts: &mysql-peers [3306, 4444, 4567, 4568, 33061]}
+  removeMember: "reassign the partitions of {pod}"
+mariadb:
+  names: [mariadb]
+  replication: PrimaryReplica
+  clientPort: 3306
+  peerPorts: &mysql-peers [3306, 4444, 4567, 4568, 33061]
+  leavesQuorum: true
+  majorVersions: true
+  twoPartMajors: true
+  noDowngrade: true
 mariadb-galera: {names: [mariadb-galera]}
-minio: {names: [minio], replication: Sharded, clientPort: 9000, peerPorts: [9000]}
+minio:
+  names: [minio]
+  replication: Sharded
+  clientPort: 9000
+  peerPorts: [9000]
+  removeMember: "decommission the whole pool of {pod}, because a pool cannot shrink"
 mongodb:
   electsPrimary: true
   names: [mongo, mongodb, mongodb-community-server, mongodb-enterprise-server, mongodb-sharded, percona-server-mongodb]
@@ -52,11 +101,24 @@ mongodb:
   sharedQuorum: [mongodb, arbiter, hidden, shardsvr, shardsvr-arbiter]
   clientPort: 27017
   peerPorts: [27017, 27018, 27019]
+  removeMember: "run `rs.remove()` for {pod} on the primary"
+  majorVersions: true
+  twoPartMajors: true
+  noDowngrade: true
 mssql:
   names: [azure-sql-edge, mssql, mssql-linux, mssql-server, mssql-server-linux, mssql/rhel/server, mssql/server, sqlserver]
   ports: [1433]
   replication: PrimaryReplica
-mysql: {names: [mysql, mysql-server, percona-server], ports: [3306, 33060], replication: PrimaryReplica, clientPort: 3306, peerPorts: *mysql-peers}
+mysql:
+  names: [mysql, mysql-server, percona-server]
+  ports: [3306, 33060]
+  replication: PrimaryReplica
+  clientPort: 3306
+  peerPorts: *mysql-peers
+  leavesQuorum: true
+  majorVersions: true
+  twoPartMajors: true
+  noDowngrade: true
 mysql-group-replication: {names: [mysql-group-replication], electsPrimary: true}
 neo4j: {names: [neo4j], clientPort: 7687, peerPorts: [7000, 5000, 6000]}
 opensearch:
@@ -66,8 +128,14 @@ opensearch:
   auxiliary: *search-auxiliary
   clientPort: 9200
   peerPorts: [9300]
+  removeMember: "exclude {pod} from shard allocation and from voting"
+  majorVersions: true
+  noDowngrade: true
 # Any other name that starts with `percona-`.
-percona: {clientPort: 3306, peerPorts: *mysql-peers}
+percona:
+  clientPort: 3306
+  peerPorts: *mysql-peers
+  leavesQuorum: true
 percona-xtradb-cluster: {names: [percona-xtradb-cluster]}
 postgresql:
   names: [percona-postgresql, pgvector, postgis, postgres, postgresql, spilo, timescaledb, timescaledb-ha]
@@ -75,9 +143,16 @@ postgresql:
   replication: PrimaryReplica
   clientPort: 5432
   peerPorts: [5432]
+  dataVariable: PGDATA
+  majorVersions: true
 postgresql-ha: {names: [postgresql-ha, postgresql-repmgr], electsPrimary: true, voters: [witness], sharedQuorum: [postgresql, witness]}
 qdrant: {names: [qdrant], clientPort: 6333, peerPorts: [6335]}
-rabbitmq: {names: [rabbitmq], replication: Sharded, clientPort: 5672, peerPorts: [25672, 4369]}
+rabbitmq:
+  names: [rabbitmq]
+  replication: Sharded
+  clientPort: 5672
+  peerPorts: [25672, 4369]
+  removeMember: "stop {pod}, and run `rabbitmqctl forget_cluster_node` for it"
 redis:
   names: [redis, redis-ha, redis-stack-server]
   ports: [6379]
@@ -85,17 +160,39 @@ redis:
   nested: {sentinel: redis-sentinel}
   clientPort: 6379
   peerPorts: &redis-peers [6379, 16379, 26379]
-redis-cluster: {names: [redis-cluster], replication: Sharded, electsPrimary: true}
+redis-cluster:
+  names: [redis-cluster]
+  replication: Sharded
+  electsPrimary: true
+  removeMember: "move the slots of {pod} to others, and run `redis-cli --cluster del-node`"
 redis-sentinel: {names: [redis-sentinel, valkey-sentinel]}
-scylla: {names: [scylla], replication: Sharded, clientPort: 9042, peerPorts: [7000, 7001]}
+scylla:
+  names: [scylla]
+  replication: Sharded
+  clientPort: 9042
+  peerPorts: [7000, 7001]
+  removeMember: "run `nodetool decommission` in {pod}"
 tidb:
   names: [tidb, tidb-cluster]
   auxiliary: [discovery, drainer, monitor, pump, ticdc]
   nested: {pd: tidb-pd, tiflash: tikv, tikv: tikv}
-tidb-pd: {names: [pd], clientPort: 2379, peerPorts: [2380]}
-tikv: {names: [tikv], replication: Sharded, clientPort: 20160, peerPorts: [20160]}
+tidb-pd:
+  names: [pd]
+  clientPort: 2379
+  peerPorts: [2380]
+  removeMember: "run `pd-ctl member delete name {pod}`"
+tikv:
+  names: [tikv]
+  replication: Sharded
+  clientPort: 20160
+  peerPorts: [20160]
+  removeMember: "run `pd-ctl store delete` for {pod}"
 valkey: {names: [valkey], replication: PrimaryReplica, nested: {sentinel: redis-sentinel}, clientPort: 6379, peerPorts: *redis-peers}
-valkey-cluster: {names: [valkey-cluster], replication: Sharded, electsPrimary: true}
+valkey-cluster:
+  names: [valkey-cluster]
+  replication: Sharded
+  electsPrimary: true
+  removeMember: "move the slots of {pod} to others, and run `valkey-cli --cluster del-node`"
 vitess:
   names: [vitess, vttablet]
   replication: Sharded
@@ -103,4 +200,9 @@ vitess:
   auxiliary: [vtadmin, vtctld, vtgate, vtorc]
   nested: {etcd: etcd}
 weaviate: {names: [weaviate], clientPort: 8080, peerPorts: [8300, 7000, 7001]}
-zookeeper: {names: [cp-zookeeper, zookeeper], clientPort: 2181, peerPorts: [2888, 3888]}
+zookeeper:
+  names: [cp-zookeeper, zookeeper]
+  clientPort: 2181
+  peerPorts: [2888, 3888]
+  removeMember: "take {pod} out of the list of servers in the pod template, in the same update"
+  listsMembers: true

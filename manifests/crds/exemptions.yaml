@@ -167,7 +167,7 @@ spec:
                 type: object
               override:
                 description: |-
-                  Makes the exemption an override, which lifts every denial of evicting or deleting a database's pod in
+                  Makes the exemption an override, which lifts every denial of updating a database, or of evicting or deleting its pods, in
                   `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
                 properties:
                   data:

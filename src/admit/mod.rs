@@ -24,9 +24,9 @@ use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
-use crate::guard::deletion;
 use crate::guard::judge::{Decision, Verdict, judge, judge_again};
 use crate::guard::policy::{PolicySet, has_unlisted_targets, lint, schema_errors};
+use crate::guard::{deletion, update};
 use crate::model::inventory::{Inventory, PROFILE};
 use crate::run::restore::warnings::installed_account;
 use crate::run::sanctioned;
@@ -125,12 +125,32 @@ pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> 
     {
         return ruling;
     }
-    let Some(on_data) = deletion::judge(inventory, policies, request, now) else {
-        return admit_chaos(context, request, now);
-    };
-    // The update of a workload can also start chaos.
     let on_chaos = admit_chaos(context, request, now);
-    if on_chaos.verdict.decision > on_data.decision { on_chaos } else { on_data.into() }
+    let mut ruling = match deletion::judge(inventory, policies, request, now) {
+        // The update of a workload can also start chaos.
+        Some(on_data) if on_data.decision >= on_chaos.verdict.decision => on_data.into(),
+        Some(_) | None => on_chaos,
+    };
+    // A recording has only the part of the cluster that chaos is judged by.
+    if context.occasion != Occasion::Replay
+        && let Some(on_harm) = update::judge(inventory, policies, request, now)
+        // A run that scales a database was judged as chaos.
+        && request.user.name != context.run_account()
+    {
+        add_harms(&mut ruling.verdict, on_harm);
+    }
+    ruling
+}
+
+/// Adds the verdict on what a request leaves to another one, so that its sender learns of all obstacles at once.
+fn add_harms(verdict: &mut Verdict, on_harm: Verdict) {
+    if verdict.passed.take().is_some() {
+        verdict.subject = on_harm.subject;
+    }
+    let mut violations = std::mem::take(&mut verdict.violations);
+    violations.extend(on_harm.violations);
+    verdict.set_violations(violations);
+    verdict.warnings.extend(on_harm.warnings);
 }
 
 fn admit_chaos(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {

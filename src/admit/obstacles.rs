@@ -7,6 +7,7 @@ use crate::base::object::Object;
 use crate::chaos::FaultTarget;
 use crate::guard::policy::ineffective;
 use crate::model::assessment::Assessment;
+use crate::model::assessment::MemberCount;
 use crate::model::inventory::{Group, Inventory, ROLE_LABEL, TrafficDirection, Writer, families};
 use crate::run::observed::{Member, TargetingError, TargetingErrorReason};
 use crate::run::pin::{self, PinError, RunRef, Victim};
@@ -79,12 +80,12 @@ pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) 
     if sanctioned.spec.restore().is_some() {
         return Vec::new();
     }
-    let members = group.members.iter();
-    let healthy = count(members.filter(|id| inventory.pod(**id).healthy).count());
+    let members = MemberCount::of(inventory, group);
+    let healthy = members.up;
     let database = group.database.as_deref();
     let is_steady = healthy > 0
         && Assessment::lasting(inventory, group)
-            .map_or(healthy >= group.size, |database| database.disturbance().is_none());
+            .map_or(members.is_complete(), |database| database.disturbance().is_none());
     let has_operator = has_operator(group);
     let mut found = Vec::from_iter(ineffective_fault(sanctioned, inventory));
     let doubt = database.and_then(|it| it.doubt.as_ref());

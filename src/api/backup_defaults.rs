@@ -13,6 +13,9 @@ use crate::api::common::namespaces;
 use crate::api::common::values::DurationString;
 use crate::api::policy::Selector;
 
+/// Annotation with which a database opts out of the defaults, by the value `ignore`.
+pub(crate) const OPT_OUT_ANNOTATION: &str = "firebreak.dev/backup-defaults";
+
 /// Backup configuration that is added to databases that are applied without any. If several
 /// BackupDefaults match a database, the most specific one is used.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema, CustomResource)]

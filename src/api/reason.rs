@@ -327,17 +327,17 @@ reasons! {
             origin: Limit, depends_on: Target, breach: Never,
             ends_with: Recovery, fix: Other,
         }
-        /// A commit removes a database, or takes its volume away.
+        /// A commit removes a database, or a commit or an update takes its volume away.
         DatabaseRemoved as ProtectedTarget {
             origin: Limit, depends_on: Target, breach: Never,
             ends_with: Recovery, fix: Other,
         }
-        /// A commit gives a database another major version, on the data of the old one.
+        /// A commit or an update gives a database a version that may not read its data, or not go back.
         MajorVersionChanged as ProtectedTarget {
             origin: Limit, depends_on: Target, breach: Never,
             ends_with: Recovery, fix: Other,
         }
-        /// A commit makes a policy allow more.
+        /// A commit makes the checks allow more, or is not known to keep them as strict.
         PolicyWeakened as ProtectedTarget {
             origin: Limit, depends_on: Target, breach: Never,
             ends_with: Recovery, fix: Other,
@@ -346,6 +346,31 @@ reasons! {
         DependencyLost as MinHealthyBreached {
             origin: Limit, depends_on: Conditions, breach: Never,
             ends_with: Recovery, fix: FewerPods,
+        }
+        /// The request starts a second server on the volume of a database.
+        VolumeShared as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
+        /// The request restarts a member that no node would take again.
+        MemberUnschedulable as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
+        /// After the request, nothing takes backups of a database any more.
+        BackupsStopped as BackupStale {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
+        /// The request makes a database write its log to another database's archive.
+        BackupArchiveShared as BackupStale {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
+        }
+        /// The request creates an empty database in the place of a deleted one, whose volumes are kept.
+        EmptySuccessor as ProtectedTarget {
+            origin: Limit, depends_on: Target, breach: Never,
+            ends_with: OwnRemedy, fix: Other,
         }
     }
 }

@@ -24,7 +24,7 @@ use crate::guard::policy;
 pub const KIND: &str = "BackupDefaults";
 
 /// Annotation that opts a database or namespace out of injection when set to `ignore`.
-pub const OPT_OUT: &str = "firebreak.dev/backup-defaults";
+pub const OPT_OUT: &str = crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 
 /// A validation error in a BackupDefaults object.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

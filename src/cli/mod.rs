@@ -113,7 +113,7 @@ enum Command {
     ///
     /// Exits with 1 if any test fails.
     Test(TestArgs),
-    /// Set a repository up, or print a first policy, experiment or profile
+    /// Set a repository up, or draft a policy, experiment or profile
     ///
     /// Without a command, writes the project file and the draft policies, and prints the line for CI. It overwrites nothing.
     Init(InProject<InitArgs>),

@@ -1,7 +1,8 @@
-//! Policies, and the verdicts on chaos, maintenance and requests that destroy data.
+//! Policies, and the verdicts on chaos, maintenance, updates and requests that destroy data.
 
 pub mod blast;
 pub mod policy;
 pub mod judge;
 pub(crate) mod deletion;
+pub(crate) mod update;
 pub mod ledger;

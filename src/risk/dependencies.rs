@@ -57,7 +57,7 @@ pub(super) fn left_after(
     let (lost, left): (Vec<_>, Vec<_>) =
         dependency.intact(inventory).partition(|part| part.nodes(inventory).any(&is_lost));
     // One that is down already fails a failover just the same.
-    let matters = !lost.is_empty() || dependency.role == DependencyRole::Operator;
+    let matters = !lost.is_empty() || dependency.role.enables_failover();
     (matters && left.len() < dependency.needs).then_some(left.len())
 }
 
@@ -96,8 +96,8 @@ pub(super) fn check(subject: &Subject<'_>, weak: &WeakPlaces<'_>, findings: &mut
             let holds_writer = |place: &&str| {
                 subject.writers().iter().any(|pod| subject.place(*pod, domain) == Some(place))
             };
-            let own = own
-                .filter(|place| dependency.role != DependencyRole::Operator || holds_writer(place));
+            let own =
+                own.filter(|place| !dependency.role.enables_failover() || holds_writer(place));
             places.extend(own.take(MAX_PLACES));
         }
         for place in places {
@@ -139,11 +139,14 @@ fn check_place(
             DependencyRole::Proxy if is_redundant => {
                 ([Reason::NodeLossTakesProxy, Reason::ZoneLossTakesProxy], "takes")
             }
-            DependencyRole::Operator if has_writer => (
+            DependencyRole::Operator | DependencyRole::Plugin if has_writer => (
                 [Reason::NodeLossDelaysFailover, Reason::ZoneLossDelaysFailover],
                 "takes the primary and",
             ),
-            DependencyRole::Storage | DependencyRole::Proxy | DependencyRole::Operator => continue,
+            DependencyRole::Storage
+            | DependencyRole::Proxy
+            | DependencyRole::Operator
+            | DependencyRole::Plugin => continue,
         };
         let place = format!("{}/{place}", domain.name());
         let evidence =
@@ -151,6 +154,11 @@ fn check_place(
         let finding = findings.add(reasons[usize::from(domain == Domain::Zone)], evidence);
         if !finding.subjects.contains(&place) {
             finding.about(place);
+        }
+        // Users expect their operator to matter, but not its plugin.
+        if dependency.role == DependencyRole::Plugin && !finding.subjects.contains(&dependency.name)
+        {
+            finding.about(dependency.name.clone());
         }
         finding.fix(advice(dependency, domain));
     }

@@ -139,14 +139,16 @@ impl Outage<'_> {
                 DependencyRole::Proxy => format!(
                     "its clients lose {name} {tally}, until a pod of that has started elsewhere"
                 ),
-                DependencyRole::Operator
+                DependencyRole::Operator | DependencyRole::Plugin
                     if takes_writer && consequence.safety != Safety::Outage =>
                 {
                     format!(
                         "the failover waits for {name} {tally}, until that has started elsewhere"
                     )
                 }
-                DependencyRole::Operator | DependencyRole::Storage => continue,
+                DependencyRole::Operator | DependencyRole::Plugin | DependencyRole::Storage => {
+                    continue;
+                }
             };
             consequence.add(Safety::Outage, &evidence);
         }

@@ -1,6 +1,6 @@
 //! Finds where databases are weak, before anything is broken.
 //!
-//! [`assess`] runs the checks of `placement`, `dependencies`, `volumes`, `backups`, `budgets` and
+//! [`assess`] runs the checks of `placement`, `dependencies`, `volumes`, `restarts`, `backups`, `budgets` and
 //! `faults` on every database, and `stakes` weighs their findings. `declared` checks the databases
 //! that manifests only name. `fix` finds the change that ends a finding. `maintenance` and `drain` plan work on nodes. `loss`
 //! asks `blast` on behalf of all of them.
@@ -13,6 +13,7 @@ mod separation;
 mod placement;
 mod dependencies;
 mod volumes;
+mod restarts;
 mod backups;
 mod budgets;
 mod faults;
@@ -114,6 +115,7 @@ pub(crate) fn assess_each(
                 budgets::check(&subject, budgets, &mut findings);
                 fix::complete(&subject, budgets, &scheduler, &mut findings);
                 dependencies::check(&subject, &weak_places, &mut findings);
+                restarts::check(&subject, &mut findings);
                 faults::check(&subject, &coverage, limits, &mut findings);
             }
             volumes::check(&subject, &mut findings);

@@ -38,6 +38,10 @@ impl Moves {
         self.targets.iter().filter(|(_, target)| target.is_none()).map(|(pod, _)| *pod)
     }
 
+    pub(super) fn is_drained(&self, node: NodeId) -> bool {
+        self.drained.contains(&node)
+    }
+
     pub(super) fn is_pending(&self, pod: PodId) -> bool {
         self.targets.get(&pod) == Some(&None)
     }

@@ -17,6 +17,14 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
                 "waits for a volume",
                 format!("find out why from `kubectl describe pvc {claim} --namespace {namespace}`"),
             )
+        } else if let (ClaimState::Terminating, Some(member)) = (volume.state, volume.member) {
+            let pod = &inventory.pod(member).name;
+            (
+                "is being deleted, and goes when its pod stops",
+                format!(
+                    "do not promote {pod}; if it is the primary, switch over; if no other member has the data, dump it; then delete {pod}, so that it gets a new claim"
+                ),
+            )
         } else {
             continue;
         };

@@ -20,6 +20,9 @@ bench-webhook: ### measure webhook throughput, memory, startup time and admissio
 	cargo test --locked --release --test cluster -- startup
 	cargo test --locked --release --test cluster -- latency
 
+bench-updates: ### measure the guard on updates, against a verdict on chaos and in ten times the cluster
+	cargo bench --locked --profile test --bench updates
+
 bench-deletions: ### measure the guard on deletions: its memory, its verdicts and the deletion of a namespace
 	cargo bench --locked --bench deletions
 	cargo test --locked --release --test cluster -- namespace-deletion

@@ -111,3 +111,10 @@ spec:
   approvedBy: its author
   from: "2026-11-21T09:00:00Z"
   until: "2026-11-21T11:00:00Z"
+---
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: current}
+spec:
+  edition: 2027 # > It has the defaults of edition 2027
+  updates: {whenHarmful: Deny} # > An update that leaves a database worse off needs a confirmation.

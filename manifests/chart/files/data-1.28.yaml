@@ -751,6 +751,1022 @@ webhooks:
     scope: Cluster
   sideEffects: NoneOnDryRun
   timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: create.resource.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mariadbs
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconapgclusters
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusters
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaxtradbclusters
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: update.resource.firebreak.dev
+  rules:
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - backups
+    - physicalbackups
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - scheduledbackups
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: update.scale.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresqls/scale
+    scope: "*"
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - deployments/scale
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs/scale
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - innodbclusters/scale
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconapgclusters/scale
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresclusters/scale
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters/scale
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermysqls/scale
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermongodbs/scale
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaxtradbclusters/scale
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: delete.support.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - nodes
+    scope: "*"
+  - apiGroups:
+    - batch
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - cronjobs
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - backups
+    - physicalbackups
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - scheduledbackups
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: delete.operator.firebreak.dev
+  objectSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - cloudnative-pg
+      - mariadb-operator
+      - mysql-operator
+      - percona-postgresql-operator
+      - percona-server-mongodb-operator
+      - percona-server-mysql-operator
+      - percona-xtradb-cluster-operator
+      - pg-operator
+      - pgo
+      - postgres-operator
+      - ps-operator
+      - psmdb-operator
+      - pxc-operator
+  rules:
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - deployments
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

@@ -13,6 +13,7 @@ pub(crate) const EDITION: &str = "/edition";
 pub(crate) const TEAMS: &str = "/teams";
 pub(crate) const DRAINS: &str = "/drains";
 pub(crate) const DELETIONS: &str = "/deletions";
+pub(crate) const UPDATES: &str = "/updates";
 pub(crate) const REQUIRE_RECOGNITION: &str = "/limits/requireRecognition";
 pub(crate) const WRITE_STALLS: &str = "/limits/database/writeStalls";
 pub(crate) const PRIMARY_IN_RUNS: &str = "/limits/database/primaryInRuns";
@@ -41,6 +42,7 @@ const FIELDS: &[AddedField] = &[
     field::<TeamsSpec>(POLICY, TEAMS),
     field::<DrainsSpec>(POLICY, DRAINS),
     field::<DeletionsSpec>(POLICY, DELETIONS),
+    field::<UpdatesSpec>(POLICY, UPDATES),
     field::<RequireRecognition>(POLICY, REQUIRE_RECOGNITION),
     field::<PrimaryInRuns>(POLICY, PRIMARY_IN_RUNS),
     field::<WriteStalls>(POLICY, WRITE_STALLS),
@@ -88,7 +90,7 @@ impl JudgeAs {
     }
 }
 
-/// Makes the exemption an override, which lifts every denial of evicting or deleting a database's pod in
+/// Makes the exemption an override, which lifts every denial of updating a database, or of evicting or deleting its pods, in
 /// `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
@@ -127,6 +129,18 @@ pub(crate) struct DeletionsSpec {
     /// back. This needs the chart value `rbac.keepVolumes`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) keep_volumes: bool,
+}
+
+/// Rules for updates, and for other requests that leave a protected database worse off.
+#[derive(Debug, Clone, Copy, Default, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(crate) struct UpdatesSpec {
+    /// Action to take on an unconfirmed request after which a database would not serve, not start again,
+    /// lose its data or lose its backups. What is plainly meant, such as a pause, only ever gets a warning.
+    /// Defaults to `Warn`.
+    #[schemars(with = "Strictness")]
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) when_harmful: Option<Strictness>,
 }
 
 /// What a request that destroys data needs.

@@ -47,6 +47,7 @@ impl Edition {
                     "evenIfDataStays": true,
                     "keepVolumes": true,
                 },
+                "updates": {"whenHarmful": "Deny"},
                 "limits": {
                     "minHealthy": 1,
                     "maxSharePercent": 50,
@@ -109,7 +110,7 @@ impl JsonSchema for Edition {
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         json_schema!({
-            "description": "Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance\n\
+            "description": "Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates\n\
                 and data without further settings, and `postgresql` in `protects.databases` means the engine.\n\
                 A field that is set still wins. `firebreak check --show-policies` prints the result.",
             "type": "integer",
@@ -125,9 +126,10 @@ pub(crate) fn with_edition_defaults(policy: &Object) -> Cow<'_, Object> {
     };
     let mut value = policy.value().clone();
     let mut defaults = edition.policy_defaults();
-    // Match conditions describe chaos, so a policy that has some cannot guard deletions.
+    // Match conditions describe chaos, so a policy that has some cannot guard deletions or updates.
     if !value["spec"]["matchConditions"][0].is_null() {
         defaults["deletions"] = Value::Null;
+        defaults["updates"] = Value::Null;
     }
     fill(&mut value["spec"], &defaults);
     Object::new(value).map_or(Cow::Borrowed(policy), Cow::Owned)
@@ -142,6 +144,7 @@ pub(crate) fn effective_spec(policy: &Object) -> Value {
         "onBreach": "Report",
         "protects": {},
         "drains": {"judgeAs": "Chaos", "judgeAutoscalers": false, "whenStuck": "Warn"},
+        "updates": {"whenHarmful": "Warn"},
         "limits": {"effects": ["Down", "Isolated", "Degraded"]},
     });
     fill(&mut spec, &always);

@@ -54,6 +54,7 @@ const LIMITS: &[&str] = &[
     "suspectedChaos",
     "teams.isolate",
     "teams.requireConsent",
+    "updates",
     "windows",
     "windows.allow",
     "windows.blackouts",

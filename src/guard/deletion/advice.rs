@@ -84,7 +84,7 @@ fn confirming_value(request: &Request, losses: &[&DataLoss<'_>]) -> String {
 }
 
 /// Returns the command that gives the object of a request these annotations.
-pub(super) fn annotate(request: &Request, annotations: &str) -> String {
+pub(crate) fn annotate(request: &Request, annotations: &str) -> String {
     let subject = subject(request);
     let resource = match subject.group.as_str() {
         "" => subject.kind.to_lowercase(),

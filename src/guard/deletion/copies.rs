@@ -1,10 +1,16 @@
 //! Decides what the loss of some of its volumes means for a database.
 
-use std::collections::BTreeSet;
-
 use super::{DataLoss, Effect, Guarded};
-use crate::model::assessment::Loss;
-use crate::model::inventory::{ClaimState, DataVolume, PodId, Quorum, Writer};
+use crate::model::assessment::{Assessment, CopyLoss, Loss};
+use crate::model::inventory::{ClaimState, DataVolume, PodId};
+
+/// Why members lose their volumes.
+#[derive(Clone, Copy, PartialEq)]
+enum Cause {
+    Deletion,
+    /// The members are removed on purpose, so the others form a smaller quorum.
+    ScaleDown,
+}
 
 impl<'i> Guarded<'i> {
     /// Returns the loss if the claims that `is_deleted` selects are deleted. With an `event`, the
@@ -13,6 +19,24 @@ impl<'i> Guarded<'i> {
         self,
         is_deleted: impl Fn(&DataVolume) -> bool,
         event: Option<Loss>,
+    ) -> DataLoss<'i> {
+        self.loss_of_claims(is_deleted, event, Cause::Deletion)
+    }
+
+    /// Like [`Self::without_claims`], for members that are removed on purpose.
+    pub(super) fn scaled_down(
+        self,
+        is_deleted: impl Fn(&DataVolume) -> bool,
+    ) -> Option<DataLoss<'i>> {
+        let loss = self.loss_of_claims(is_deleted, None, Cause::ScaleDown);
+        loss.is_destructive().then_some(loss)
+    }
+
+    fn loss_of_claims(
+        self,
+        is_deleted: impl Fn(&DataVolume) -> bool,
+        event: Option<Loss>,
+        cause: Cause,
     ) -> DataLoss<'i> {
         let holding = || self.data.volumes.iter().filter(|own| own.state == ClaimState::InUse);
         let deleted: Vec<&DataVolume> = holding().filter(|volume| is_deleted(volume)).collect();
@@ -23,66 +47,28 @@ impl<'i> Guarded<'i> {
         } else if volumes.len() == holding().count() {
             Effect::AllData
         } else {
-            self.partial_effect(&volumes)
+            self.partial_effect(&volumes, cause)
         };
         DataLoss { volumes, event, ..self.loss(effect) }
     }
 
-    /// Like [`Self::without_claims`], for members that are removed on purpose. The others elect a new
-    /// primary and form a smaller quorum. Only an operator switches over before it removes the primary.
-    pub(super) fn scaled_down(
-        self,
-        is_deleted: impl Fn(&DataVolume) -> bool,
-    ) -> Option<DataLoss<'i>> {
-        let mut loss = self.without_claims(is_deleted, None);
-        let is_sharded = self
-            .group
-            .database
-            .as_ref()
-            .is_some_and(|own| matches!(own.quorum, Quorum::AtLeast(_)));
-        let is_abrupt = self.operator().is_none()
-            && self
-                .group
-                .database
-                .as_ref()
-                .is_some_and(|own| matches!(own.writer, Writer::Known(_)));
-        if loss.effect == Effect::Primary && !is_abrupt
-            || loss.effect == Effect::Quorum && !is_sharded
-        {
-            loss.effect = Effect::SpareCopy;
-        }
-        loss.is_destructive().then_some(loss)
-    }
-
-    fn partial_effect(self, destroyed: &[&DataVolume]) -> Effect {
-        let Some(database) = self.group.database.as_deref() else {
+    fn partial_effect(self, destroyed: &[&DataVolume], cause: Cause) -> Effect {
+        let Some(database) = Assessment::lasting(self.inventory, self.group) else {
             return Effect::SpareCopy;
         };
-        let is_healthy = |pod: &PodId| self.inventory.pod(*pod).healthy;
-        let hit: BTreeSet<PodId> = destroyed.iter().filter_map(|volume| volume.member).collect();
-        // A pod keeps running on a claim that is being deleted, and loses it when it stops.
-        let going = self.data.volumes.iter().filter(|own| own.state == ClaimState::Terminating);
-        let doomed: BTreeSet<PodId> = going.filter_map(|volume| volume.member).collect();
-        let remaining: Vec<PodId> = (self.group.members.iter().copied())
-            .filter(|pod| is_healthy(pod) && !hit.contains(pod) && !doomed.contains(pod))
-            .collect();
-        let has_copy = |pod: &PodId| self.data.volumes.iter().any(|own| own.member == Some(*pod));
-        let hits_primary = match &database.writer {
-            Writer::Known(primaries) => primaries.iter().any(|pod| hit.contains(pod)),
-            Writer::Untold { .. } => hit.iter().any(is_healthy),
-            Writer::Any { .. } => false,
-        };
-        // A member that is down may be the one with which a lost majority comes back.
-        let counts_for_quorum = hit.iter().any(is_healthy)
-            || matches!(database.quorum, Quorum::Majority(_) | Quorum::AtLeast(_));
-        if !remaining.iter().any(has_copy) {
-            Effect::LastCopy
-        } else if counts_for_quorum && remaining.len() < database.quorum.needs() as usize {
-            Effect::Quorum
-        } else if hits_primary {
-            Effect::Primary
-        } else {
-            Effect::SpareCopy
+        let members: Vec<PodId> = destroyed.iter().filter_map(|volume| volume.member).collect();
+        let mut outlook = database.without(&members);
+        if cause == Cause::ScaleDown {
+            outlook = outlook.shrunk();
+        }
+        // An operator switches over before it removes the primary. Without one, only a known primary is evidence.
+        let spares_primary = cause == Cause::ScaleDown
+            && (self.operator().is_some() || outlook.lost_primary().is_none());
+        match outlook.copy_loss() {
+            CopyLoss::Last => Effect::LastCopy,
+            CopyLoss::Quorum => Effect::Quorum,
+            CopyLoss::Primary if !spares_primary => Effect::Primary,
+            CopyLoss::Primary | CopyLoss::Spare => Effect::SpareCopy,
         }
     }
 }

@@ -27,8 +27,11 @@ use crate::model::inventory::{
     RESTORE_DRILL_LABEL, SCRATCH_PREFIX,
 };
 use crate::operators::DatabaseOperator;
-pub(crate) use describe::subject;
+pub(crate) use advice::annotate;
+pub(crate) use describe::{name_list, subject};
+pub(crate) use removal::orphans;
 pub(crate) use verdict::backup_gap;
+pub(crate) use writes::ordinals;
 
 /// The controllers of Kubernetes that only finish what an earlier request began.
 pub(crate) const HOUSEKEEPERS: [&str; 7] = [
@@ -97,6 +100,11 @@ struct Guarded<'i> {
     data: &'i DatabaseData,
 }
 
+/// Whether a database is the copy of a restore drill. Any user can set the label, but nobody can rename a database.
+pub(crate) fn is_scratch(group: &Group) -> bool {
+    group.is_scratch && group.name.starts_with(SCRATCH_PREFIX)
+}
+
 impl<'i> Guarded<'i> {
     /// Returns `None` for a workload, a scratch instance, and a database that is already being deleted.
     fn of(id: GroupId, inventory: &'i Inventory) -> Option<Self> {
@@ -104,9 +112,7 @@ impl<'i> Guarded<'i> {
         let data = inventory.data(id)?;
         let namespace = inventory.namespace(&group.namespace);
         let is_going = data.is_terminating || namespace.is_some_and(Namespace::is_terminating);
-        // Any user can set the label, but nobody can rename a database.
-        let is_scratch = group.is_scratch && group.name.starts_with(SCRATCH_PREFIX);
-        (!is_going && !is_scratch).then_some(Self { inventory, id, group, data })
+        (!is_going && !is_scratch(group)).then_some(Self { inventory, id, group, data })
     }
 
     fn all_in(namespace: &str, inventory: &'i Inventory) -> impl Iterator<Item = Self> {

@@ -124,7 +124,7 @@ pub(super) fn has_finalizer(object: &Object, names: &[&str]) -> bool {
 }
 
 /// Whether the dependents of an object are kept, in the API server's order of precedence.
-fn orphans(request: &Request, object: &Object) -> bool {
+pub(crate) fn orphans(request: &Request, object: &Object) -> bool {
     let options = &request.wording.options;
     let by_policy = || options["propagationPolicy"].as_str().map(|policy| policy == "Orphan");
     (options["orphanDependents"].as_bool())
@@ -233,51 +233,53 @@ impl<'i> Guarded<'i> {
         Some(self.without_claims(|_| true, event))
     }
 
+    /// Returns what the deletion of one of its workloads or resources does to its data.
     fn without(self, removal: Removal<'_>) -> Option<DataLoss<'i>> {
         if self.is_ephemeral() {
             return None;
         }
-        let Removal { owner, object, orphans } = removal;
-        let is_whole = *owner == self.data.resource;
+        let is_whole = *removal.owner == self.data.resource;
         let event = is_whole.then_some(Loss::Resource);
-        let operator = self.operator().filter(|operator| owner.kind == operator.kind);
-        let is_selected = |pointer: &str| {
-            object.is_some_and(|own| own.value().pointer(pointer).is_some_and(deletes_with_owner))
-        };
-        // An annotation or a finalizer that was added in the cluster is not in a manifest.
-        let is_finalized =
-            |names| object.into_iter().chain(self.resource()).any(|own| has_finalizer(own, names));
-        let (deletes_all, owns_unread) = match operator.map(|operator| operator.data.claims) {
-            Some(ClaimDeletion::Owned) => (false, true),
-            Some(ClaimDeletion::RetentionPolicy(pointer)) => {
-                (!orphans && is_selected(pointer), false)
-            }
-            Some(ClaimDeletion::Finalizers(names)) => (is_finalized(names), false),
-            Some(ClaimDeletion::ByOperator) => (!self.claims_outlive_operator(), false),
-            None => (false, false),
-        };
-        let is_own_template = |volume: &DataVolume| {
-            is_selected("/spec/persistentVolumeClaimRetentionPolicy")
-                && volume.template.as_ref().is_some_and(|own| own.stateful_set == owner.name)
-        };
-        let is_collected = |volume: &DataVolume| {
-            is_own_template(volume)
-                || volume.collected_with.as_ref().map_or(owns_unread, |all| all.contains(owner))
-        };
-        let mut loss =
-            self.without_claims(|volume| deletes_all || !orphans && is_collected(volume), event);
+        let operator = self.operator().filter(|operator| removal.owner.kind == operator.kind);
+        let deletes_all =
+            operator.is_some_and(|operator| self.operator_deletes_claims(operator, removal));
+        let owns_all =
+            operator.is_some_and(|operator| matches!(operator.data.claims, ClaimDeletion::Owned));
+        let is_deleted = |volume: &DataVolume| deletes_all || removal.collects(volume, owns_all);
+        let mut loss = self.without_claims(is_deleted, event);
+
+        // Manifests and a cache without claims show no volume, and the database has some all the same.
         let is_unread = self.data.volumes.is_empty();
-        if is_unread && (deletes_all || owns_unread && !orphans) {
+        if is_unread && (deletes_all || owns_all && !removal.orphans) {
             loss.effect = Effect::AllData;
         } else if !loss.is_destructive() && operator.is_none() && is_up_to_operator(removal) {
+            // An operator whose rules are unknown may delete every claim.
             loss = self.without_claims(|_| true, event);
             if loss.is_destructive() || is_unread {
                 loss.effect = Effect::UpToOperator;
             }
-        } else if is_whole && !loss.is_destructive() && self.loses_backups(orphans) {
+        } else if is_whole && !loss.is_destructive() && self.loses_backups(removal.orphans) {
+            // The data stays, but the backups do not.
             loss.effect = Effect::Backup;
         }
         (is_whole || loss.is_destructive()).then_some(loss)
+    }
+
+    /// Whether the operator deletes all claims with its resource, besides those that the garbage collector does.
+    fn operator_deletes_claims(self, operator: &DatabaseOperator, removal: Removal<'_>) -> bool {
+        match operator.data.claims {
+            ClaimDeletion::Owned => false,
+            ClaimDeletion::RetentionPolicy(pointer) => {
+                !removal.orphans && removal.has_deleting_policy(pointer)
+            }
+            // A finalizer that was added in the cluster is not in a manifest.
+            ClaimDeletion::Finalizers(names) => removal
+                .object
+                .into_iter()
+                .chain(self.resource())
+                .any(|own| has_finalizer(own, names)),
+            ClaimDeletion::ByOperator => !self.claims_outlive_operator(),
+        }
     }
 
     /// Whether the operator keeps the claims. It still deletes the StatefulSet, and so any claim which that owns.
@@ -290,19 +292,9 @@ impl<'i> Guarded<'i> {
                 .all(|volume| volume.collected_with.as_ref().is_some_and(Vec::is_empty))
     }
 
-    /// Whether the deletion of its resource deletes the data of its latest backup.
     fn loses_backups(self, orphans: bool) -> bool {
-        let best = Assessment::lasting(self.inventory, self.group)
-            .and_then(|database| database.best_against(Loss::Resource));
-        let is_finalized =
-            self.resource().and_then(DatabaseOperator::repository_finalizer_of).is_some();
-        let retains = |claim: &_| self.inventory.retains_volume_of(&self.group.namespace, claim);
-        let is_retained = self.data.repositories.iter().any(|claim| retains(claim));
-        is_finalized
-            || !orphans
-                && !is_retained
-                && best
-                    .is_some_and(|(_, survival)| survival.outlives(Loss::Resource) == Some(false))
+        Assessment::lasting(self.inventory, self.group)
+            .is_some_and(|database| database.loses_backups_with_resource(orphans))
     }
 
     /// Whether the deletion of an object of this kind deletes the data of its latest backup. Without
@@ -346,9 +338,27 @@ impl<'i> Guarded<'i> {
     }
 }
 
-/// Whether a retention policy for claims has them deleted with their StatefulSet.
-fn deletes_with_owner(policy: &Value) -> bool {
-    policy["whenDeleted"] == "Delete"
+impl Removal<'_> {
+    /// Whether the retention policy at this JSON pointer has claims deleted with their StatefulSet.
+    fn has_deleting_policy(self, pointer: &str) -> bool {
+        let policy = self.object.and_then(|object| object.value().pointer(pointer));
+        policy.is_some_and(|policy| policy["whenDeleted"] == "Delete")
+    }
+
+    /// Whether the garbage collector deletes a claim. `owns_unread` stands in for owners that were not read.
+    fn collects(self, volume: &DataVolume, owns_unread: bool) -> bool {
+        if self.orphans {
+            return false;
+        }
+        // The policy in the request may be newer than the owners of the claim.
+        let is_own =
+            volume.template.as_ref().is_some_and(|own| own.stateful_set == self.owner.name);
+        is_own && self.has_deleting_policy("/spec/persistentVolumeClaimRetentionPolicy")
+            || volume
+                .collected_with
+                .as_ref()
+                .map_or(owns_unread, |owners| owners.contains(self.owner))
+    }
 }
 
 /// Whether the operator of a profile's resource gets to decide on the volumes. Many delete them in a

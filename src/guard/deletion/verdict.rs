@@ -175,7 +175,9 @@ impl Case<'_> {
         rule: &DeletionsSpec,
         confirmation: &Confirmation,
     ) -> Option<Violation> {
-        (loss.is_destructive() || rule.even_if_data_stays).then_some(())?;
+        if !loss.is_destructive() && !rule.even_if_data_stays {
+            return None;
+        }
         let group = loss.group;
         let lapse = self.lapse(confirmation, rule);
         let gap = backup_gap(loss, self.inventory, rule.max_age(), self.now);

@@ -61,7 +61,7 @@ pub(super) fn of_update<'i>(
 }
 
 /// Returns the ordinals that a StatefulSet or its Scale asks for. A Scale omits a count of zero.
-fn ordinals(object: &Object, start: u32) -> Range<u32> {
+pub(crate) fn ordinals(object: &Object, start: u32) -> Range<u32> {
     let spec = &object.value()["spec"];
     let number = |value: &Value| u32::try_from(value.as_u64()?).ok();
     let default = u32::from(object.reference().kind != "Scale");

@@ -14,7 +14,7 @@ use crate::chaos::{
 };
 use crate::guard::blast;
 use crate::guard::policy::PolicySet;
-use crate::model::inventory::{GroupId, Inventory, Pod};
+use crate::model::inventory::{GroupId, Inventory, Pod, owner_kinds};
 use crate::operators::DatabaseOperator;
 
 /// With more namespaces than this, the permission is checked cluster-wide.
@@ -117,12 +117,25 @@ pub(crate) fn is_operator(request: &Request, inventory: &Inventory, policies: &P
         .is_operator(&request.user)
 }
 
+/// Whether a user may be a controller. The ServiceAccount of a script or a pipeline has no pod that keeps running.
+pub(crate) fn is_long_running(user: &User, inventory: &Inventory) -> bool {
+    user.as_service_account().is_some_and(|(namespace, name)| {
+        let mut pods = inventory
+            .groups_in(namespace)
+            .flat_map(|(_, group)| &group.members)
+            .map(|id| inventory.pod(*id));
+        chaos::has_operator_name(user)
+            || pods.any(|pod| pod.service_account == name && pod.restart_policy == "Always")
+    })
+}
+
 /// Returns the namespace of the databases whose data a request may concern, unless it writes a workload.
 fn data_namespace(request: &Request) -> Option<&str> {
     let target = &request.target;
     let is_about_data = request.operation == Operation::Delete
         || request.subresource == "scale"
-        || DatabaseOperator::of(&target.group).is_some();
+        || DatabaseOperator::of(&target.group).is_some()
+        || owner_kinds().contains_key(&(&target.group, &target.kind));
     let volume = request.old_object.as_ref().filter(|old| old.is("", "PersistentVolume"));
     let of_claim = volume.and_then(|old| old.at(&["spec", "claimRef", "namespace"])?.as_str());
     Some(of_claim.unwrap_or(&target.namespace)).filter(|name| is_about_data && !name.is_empty())

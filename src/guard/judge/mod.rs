@@ -325,6 +325,9 @@ impl JudgeContext<'_> {
             verdict.suggestion = suggest::suggest(self, &experiment, object, &verdict.violations);
         }
         verdict.headline = explain::headline(&experiment, &blast, self.inventory);
+        if policy::is_taint(&self.case(&experiment, &blast)) {
+            verdict.headline = explain::taint_headline(&blast, &verdict.subject.name);
+        }
         let assessment = Assessment { experiment, blast };
         verdict.warnings = explain::warnings(&assessment, &verdict, self);
         verdict.warnings.extend(network_policy::warnings(&blocked));

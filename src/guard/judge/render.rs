@@ -5,6 +5,8 @@ use std::fmt::Write as _;
 
 use super::explain::IMPACT_START;
 use super::{Decision, ImpactSummary, Suggestion, Verdict};
+use crate::guard::policy::DRAINS_LIMIT;
+use crate::guard::policy::UPDATES_LIMIT;
 use crate::guard::policy::{COMPILATION, EVERY_LIMIT, Enforcement, ReasonCode, Violation};
 
 /// Maximum number of violations of one limit, or of warnings with one wording, that are all listed.
@@ -227,7 +229,7 @@ impl Verdict {
         }
         let mut lines = Vec::new();
         let mut summarized = BTreeSet::new();
-        for warning in &self.warnings {
+        for warning in self.warnings.iter().filter(|warning| !self.is_remedy(warning)) {
             let key = wording(warning);
             let count = counts.get(&key).copied().unwrap_or_default();
             if count <= MAX_LISTED {
@@ -237,6 +239,15 @@ impl Verdict {
             }
         }
         lines
+    }
+
+    /// Whether a warning only repeats a remedy, for a client that shows nothing but warnings.
+    fn is_remedy(&self, warning: &str) -> bool {
+        let of_updates =
+            self.violations.iter().filter(|violation| violation.limit == UPDATES_LIMIT);
+        of_updates
+            .filter_map(|violation| violation.remedy.lines().next())
+            .any(|line| warning.starts_with(line))
     }
 
     /// Says how to get an exception to a denial, or that there is none.
@@ -255,8 +266,12 @@ impl Verdict {
                 || ReasonCode::TRANSIENT.contains(&fixed.code());
             return (!is_obvious).then(|| format!("no Exemption can lift {}", fixed.reason_name()));
         }
+        // The way on from a taint is a drain, which its remedy explains.
+        if self.subject.kind == "Node" && first.limit == DRAINS_LIMIT {
+            return None;
+        }
         // The exception to these is the confirmation, which their remedy explains.
-        if first.is_about_deletion() {
+        if first.is_about_deletion() || first.limit == UPDATES_LIMIT {
             return None;
         }
         if self.subject.kind == "ExperimentSuite" {

@@ -64,6 +64,7 @@ pub struct Policy {
     pub(super) teams: TeamsSpec,
     pub(super) drains: DrainsSpec,
     pub(super) deletions: Option<DeletionsSpec>,
+    pub(super) harmful_updates: Strictness,
     /// Whether it has `deletions`, and says nothing else about what it protects.
     pub(super) has_only_deletions: bool,
     pub(super) require_recognition: bool,
@@ -335,6 +336,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
     let teams = super::teams::compile(object, spec.enforcement.into(), &mut errors);
     let drains = read_added(object, added::DRAINS, &mut errors);
     let deletions = super::deletions::compile(object, &mut errors);
+    let harmful_updates = super::updates::compile(object, &mut errors);
     let in_runs: Option<added::PrimaryInRuns> =
         read_added(object, added::PRIMARY_IN_RUNS, &mut errors);
     let WriteStalls(write_stalls) = read_added(object, added::WRITE_STALLS, &mut errors);
@@ -372,6 +374,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         teams,
         drains,
         deletions,
+        harmful_updates,
         has_only_deletions: deletions.is_some() && super::deletions::is_alone_in(object),
         require_recognition,
         primary_in_runs: in_runs.map(Primary::from),

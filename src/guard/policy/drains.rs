@@ -8,8 +8,9 @@ use crate::api::common::added::Strictness;
 use crate::api::reason_traits::Resolution;
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
+use crate::base::shell::shell_quote;
 use crate::chaos::is_autoscaler;
-use crate::model::assessment::{Assessment, RemovalHazard};
+use crate::model::assessment::{Assessment, Outage};
 use crate::model::inventory::{Inventory, PodId};
 
 /// Returns what can end a violation by an eviction or a pod deletion.
@@ -41,6 +42,9 @@ pub(super) fn resolve(
 ) {
     let request = case.request;
     let target = &case.request.target;
+    if super::is_taint(case) {
+        return resolve_taint(policies, case, violations);
+    }
     let is_eviction = target.kind == "Eviction";
     let is_deletion = target.kind == "Pod" && request.object.is_none();
     if violations.is_empty() || !is_eviction && !is_deletion {
@@ -86,6 +90,34 @@ pub(super) fn resolve(
         if is_waived {
             violation.enforcement = violation.enforcement.min(Enforcement::Warn);
         }
+    }
+}
+
+/// Returns the command that empties a node one member at a time.
+pub(crate) fn drain_command(node: &str) -> String {
+    format!("kubectl drain {} --ignore-daemonsets --delete-emptydir-data", shell_quote(node))
+}
+
+/// Lifts what an override covers of a taint that was judged as maintenance, and ends the rest with one way on.
+fn resolve_taint(policies: &PolicySet, case: &PolicyCase<'_>, violations: &mut [Violation]) {
+    let PolicyCase { request, inventory, now, .. } = *case;
+    let mut open = Vec::new();
+    for violation in violations.iter_mut().filter(|found| found.limit == super::maintenance::LIMIT)
+    {
+        policies.lift_deletion(violation, &request.target, &request.user, inventory, now);
+        if violation.exempted_by.is_none() && !violation.is_about_deletion() {
+            open.push(violation);
+        }
+    }
+    let Some(last) = open.last().map(|violation| violation.message.clone()) else {
+        return;
+    };
+    // Violations of several policies are shown once if their remedies are the same.
+    for violation in open.into_iter().filter(|violation| violation.message == last) {
+        violation.remedy = format!(
+            "the taint evicts all pods at once, so drain the node first, and then retry\n  {}",
+            drain_command(&request.target.name)
+        );
     }
 }
 
@@ -158,12 +190,14 @@ fn next_step(
     if !is_unread && !is_settled && (assessment.operation().is_some() || is_unhealthy()) {
         return Some("retry when the database is healthy and idle".to_owned());
     }
-    let successor = assessment.successor(id).filter(|_| assessment.is_primary(id))?;
+    let removed = [id];
+    let outlook = assessment.without(&removed);
+    let successor = outlook.lost_primary().and(outlook.successor())?;
     let helps = |found: &Violation| resolution(found, inventory) == Resolution::Switchover;
     // Without a spare member, the former primary could not go either.
-    let has_spare = assessment.removal_hazard(id) != Some(RemovalHazard::LosesQuorum);
+    let has_spare = outlook.outage() != Some(Outage::NoQuorum);
     (violations.iter().any(helps) && (has_spare || !is_maintenance)).then(|| {
-let warning = assessment.switchover_warning().map(|warning| format!("; but {warning}"));
+        let warning = assessment.switchover_warning().map(|warning| format!("; but {warning}"));
         format!(
             "switch over from {} to another member first, then retry\n  {}\nthe database's owner or an administrator can do that{}",
             pod.name,

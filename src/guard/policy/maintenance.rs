@@ -1,4 +1,4 @@
-//! Judges the eviction or the deletion of a member's pod as maintenance: the database must keep serving
+//! Judges the eviction or the deletion of a member's pod, and a taint that evicts members, as maintenance: the database must keep serving
 //! and keep its data, one member at a time.
 
 use super::accepted_risks::is_accepted;
@@ -7,19 +7,19 @@ use super::context::LimitContext;
 use super::{Enforcement, Policy, PolicyCase, PolicySet, ReasonCode, Violation};
 use crate::api::common::added::JudgeAs;
 use crate::api::policy::limits::Primary;
-use crate::model::assessment::{Assessment, RemovalHazard};
-use crate::model::inventory::{ACCEPT_RISK, GroupId, PodId};
+use crate::model::assessment::{Assessment, Outage, RemovalHazard};
+use crate::model::inventory::{ACCEPT_RISK, GroupId, Inventory, PodId};
 
 /// The limit that these violations name.
-pub(super) const LIMIT: &str = "drains";
+pub(crate) const LIMIT: &str = "drains";
 
-/// The removal of a member's pod by anyone but a chaos workload.
+/// The removal of the pods of members by anyone but a chaos workload.
 #[derive(Clone, Copy)]
 pub(crate) struct Maintenance<'a> {
     pub(super) case: &'a PolicyCase<'a>,
     pub(super) database: Assessment<'a>,
     pub(super) group: GroupId,
-    member: PodId,
+    members: &'a [PodId],
 }
 
 impl Policy {
@@ -48,19 +48,34 @@ impl<'a> Maintenance<'a> {
         let member = inventory.find_pod(&experiment.object.namespace, &experiment.object.name)?;
         let group = inventory.pod(member).group;
         let database = Assessment::of(inventory, inventory.group(group), now)?;
-        Some(Self { case, database, group, member })
+        let all = &database.group.members;
+        let members = std::slice::from_ref(all.iter().find(|own| **own == member)?);
+        Some(Self { case, database, group, members })
     }
 
     /// Whether a fault lives in the pod, and so ends with it.
     fn is_repair(self) -> bool {
         let inventory = self.case.inventory;
-        inventory.active().iter().any(|active| active.lives_in(self.member, inventory))
+        let has_fault = |member: &PodId| {
+            inventory.active().iter().any(|active| active.lives_in(*member, inventory))
+        };
+        self.members.iter().all(has_fault)
+    }
+
+    /// Whether the claim of a standby is being deleted. That waits for the pod, and the operator waits for that.
+    fn is_awaited(self) -> bool {
+        !self.takes_primary() && self.members.iter().all(|member| self.database.is_doomed(*member))
+    }
+
+    fn takes_primary(self) -> bool {
+        self.database.without(self.members).lost_primary().is_some()
     }
 
     /// Whether live chaos can have another member down at the same time.
     fn adds_to_chaos(self) -> bool {
         let mut impacts = self.case.blast.impacts.iter();
-        impacts.any(|impact| impact.group == self.group && impact.lost > 1)
+        impacts
+            .any(|impact| impact.group == self.group && impact.lost as usize > self.members.len())
     }
 
     /// Returns the violations of one policy. `as_chaos` evaluates all that the policy has.
@@ -72,7 +87,7 @@ impl<'a> Maintenance<'a> {
         if context.policy.drains.judge_as == JudgeAs::Chaos {
             let mut found = as_chaos();
             found.retain(|violation| !self.comes_from_archive(violation));
-            if found.is_empty() || !self.is_repair() {
+            if found.is_empty() || !self.is_repair() && !self.is_awaited() {
                 return found;
             }
         }
@@ -85,9 +100,7 @@ impl<'a> Maintenance<'a> {
         let code = violation.code();
         let follows = [ReasonCode::BackupStale, ReasonCode::BackupUnknown].contains(&code)
             || code == ReasonCode::DatabaseUnhealthy && self.database.instability().is_none();
-        follows
-            && self.database.archive_failure().is_some()
-            && !self.database.is_primary(self.member)
+        follows && self.database.archive_failure().is_some() && !self.takes_primary()
     }
 
     fn violation(self, context: &LimitContext<'_>, code: ReasonCode, message: String) -> Violation {
@@ -97,7 +110,7 @@ impl<'a> Maintenance<'a> {
     fn erasure(self, context: &LimitContext<'_>) -> Option<Violation> {
         let PolicyCase { inventory, now, .. } = *self.case;
         let risk = Risk::DataNotPersistent;
-        if !self.database.is_erased_with(self.member)
+        if !self.database.without(self.members).is_erased()
             || is_accepted(inventory, self.group, risk, now)
         {
             return None;
@@ -118,55 +131,32 @@ impl<'a> Maintenance<'a> {
     /// The repair of a standby waits only for other members, because its fault may be what unsettles the database.
     fn hazard(self) -> Option<RemovalHazard> {
         let may_settle = || {
-            self.is_repair()
-                && !self.database.is_primary(self.member)
+            (self.is_repair() || self.is_awaited())
+                && !self.takes_primary()
                 && !self.database.health().lacks_members()
         };
-        let hazard = self.database.removal_hazard(self.member);
+        let hazard = self.database.removal_hazard(self.members);
         hazard.filter(|hazard| !(matches!(hazard, RemovalHazard::Unsettled(_)) && may_settle()))
     }
 
     fn interruption(self, context: &LimitContext<'_>) -> Option<Violation> {
-        let group = self.database.group;
-        let name = &self.case.inventory.pod(self.member).name;
         let limits = &context.policy.limits;
         let spares_primary = limits.protected
             || limits.database.as_ref().is_some_and(|database| database.primary == Primary::Never);
-        let hazard = self.hazard();
-        let (code, message) = match &hazard {
-            Some(RemovalHazard::LastMember) => (
-                ReasonCode::QuorumLost,
-                format!(
-                    "{name} is the only healthy member of {group}, which is down until it is back"
-                ),
-            ),
-            Some(RemovalHazard::LosesQuorum) => {
-                (ReasonCode::QuorumLost, format!("{group} loses its quorum without {name}"))
+        let hazard = match self.hazard() {
+            Some(hazard @ (RemovalHazard::Outage(_) | RemovalHazard::Unsettled(_))) => hazard,
+            _ if self.adds_to_chaos() => {
+                RemovalHazard::Unsettled("live chaos can take another one down".to_owned())
             }
-            Some(RemovalHazard::NoSuccessor) => (
-                ReasonCode::PrimaryAtRisk,
-                format!("{name} is the primary of {group}, and no standby can take over"),
-            ),
-            Some(RemovalHazard::Unsettled(cause)) => (
-                ReasonCode::DatabaseUnhealthy,
-                format!("{group} cannot spare a member now: {cause}"),
-            ),
-            _ if self.adds_to_chaos() => (
-                ReasonCode::DatabaseUnhealthy,
-                format!("{group} cannot spare a member now: live chaos can take another one down"),
-            ),
-            Some(RemovalHazard::Failover) if spares_primary => (
-                ReasonCode::PrimaryAtRisk,
-                format!(
-                    "{name} is the primary of {group}, so writes stop until a standby has taken over"
-                ),
-            ),
-            Some(RemovalHazard::UnknownPrimary) if spares_primary => (
-                ReasonCode::PrimaryAtRisk,
-                format!("the primary of {group} is unknown, and may be {name}"),
-            ),
+            Some(hazard @ (RemovalHazard::Failover | RemovalHazard::UnknownPrimary))
+                if spares_primary =>
+            {
+                hazard
+            }
             Some(RemovalHazard::Failover | RemovalHazard::UnknownPrimary) | None => return None,
         };
+        let (code, message) =
+            describe_hazard(&hazard, self.database, self.members, self.case.inventory);
         Some(self.violation(context, code, message))
     }
 
@@ -175,7 +165,7 @@ impl<'a> Maintenance<'a> {
     pub(super) fn is_waived_when_stuck(self, violations: &[Violation]) -> bool {
         let mut denials = violations.iter().filter(|found| found.enforcement == Enforcement::Deny);
         self.is_repair()
-            || self.database.removal_hazard(self.member) == Some(RemovalHazard::UnknownPrimary)
+            || self.database.removal_hazard(self.members) == Some(RemovalHazard::UnknownPrimary)
                 && denials.all(|denial| denial.limit == LIMIT)
     }
 
@@ -183,5 +173,79 @@ impl<'a> Maintenance<'a> {
     pub(crate) fn archive_warning(self) -> Option<String> {
         let cause = self.database.archive_failure()?;
         Some(format!("the latest writes to {} are in no backup: {cause}", self.database.group))
+    }
+}
+
+/// Whether a request is a taint that a person, and no chaos tool, gives a node.
+pub(crate) fn is_taint(case: &PolicyCase<'_>) -> bool {
+    !case.experiment.declared && case.request.target.kind == "Node"
+}
+
+/// Returns the violations of a taint, if a policy judges that as maintenance. It evicts all of its pods at once.
+pub(super) fn taint_violations(context: &LimitContext<'_>) -> Option<Vec<Violation>> {
+    let case = context.case;
+    if context.policy.drains.judge_as != JudgeAs::Maintenance || !is_taint(case) {
+        return None;
+    }
+    let mut violations = Vec::new();
+    for impact in &case.blast.impacts {
+        let Some(database) =
+            Assessment::of(case.inventory, case.inventory.group(impact.group), case.now)
+        else {
+            continue;
+        };
+        let is_evicted = |member: &PodId| case.blast.candidates.contains(member);
+        let members: Vec<PodId> = database.health().members_up().filter(is_evicted).collect();
+        if !members.is_empty() {
+            let removal = Maintenance { case, database, group: impact.group, members: &members };
+            violations.extend(removal.violations(context, Vec::new));
+        }
+    }
+    Some(violations)
+}
+
+/// Returns the reason and the message for the removal of these members.
+pub(crate) fn describe_hazard(
+    hazard: &RemovalHazard,
+    database: Assessment<'_>,
+    members: &[PodId],
+    inventory: &Inventory,
+) -> (ReasonCode, String) {
+    let group = database.group;
+    let name = |member: &PodId| inventory.pod(*member).name.as_str();
+    let names = members.iter().map(name).collect::<Vec<_>>().join(" and ");
+    let primary = database.without(members).lost_primary().as_ref().map(name).unwrap_or_default();
+    match hazard {
+        RemovalHazard::Outage(Outage::NoMember) => {
+            let (are, they) = if members.len() == 1 {
+                ("is the only healthy member", "it is")
+            } else {
+                ("are the only healthy members", "they are")
+            };
+            (
+                ReasonCode::QuorumLost,
+                format!("{names} {are} of {group}, which is down until {they} back"),
+            )
+        }
+        RemovalHazard::Outage(Outage::NoQuorum) => {
+            (ReasonCode::QuorumLost, format!("{group} loses its quorum without {names}"))
+        }
+        RemovalHazard::Outage(Outage::NoSuccessor) => (
+            ReasonCode::PrimaryAtRisk,
+            format!("{primary} is the primary of {group}, and no standby can take over"),
+        ),
+        RemovalHazard::Unsettled(cause) => {
+            (ReasonCode::DatabaseUnhealthy, format!("{group} cannot spare a member now: {cause}"))
+        }
+        RemovalHazard::Failover => (
+            ReasonCode::PrimaryAtRisk,
+            format!(
+                "{primary} is the primary of {group}, so writes stop until a standby has taken over"
+            ),
+        ),
+        RemovalHazard::UnknownPrimary => (
+            ReasonCode::PrimaryAtRisk,
+            format!("the primary of {group} is unknown, and may be {names}"),
+        ),
     }
 }

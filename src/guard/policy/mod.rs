@@ -29,6 +29,7 @@ mod maintenance;
 pub(crate) mod runs;
 pub(crate) mod ineffective;
 mod deletions;
+mod updates;
 mod unlisted;
 
 // Comparison of two versions of the policies.
@@ -48,6 +49,7 @@ pub(crate) use crate::api::reason::ReasonCode;
 pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
 pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_for};
 pub use compile::{Policy, PolicyError, PolicySet};
+pub(crate) use drains::drain_command;
 pub(crate) use drains::{STUCK_EVICTION, is_stuck};
 pub use exemption::Exemption;
 pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
@@ -55,7 +57,8 @@ pub(crate) use freshness::BackupProblem;
 pub(crate) use limits::caveats;
 pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
-pub(crate) use maintenance::Maintenance;
+pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
+pub(crate) use overrides::command as override_command;
 pub(crate) use profile::{profile_errors, profile_state};
 pub use protects::ProtectedSelector;
 pub(crate) use protects::WORKLOAD_KINDS;
@@ -65,6 +68,7 @@ pub(crate) use spelling::{did_you_mean, nearest};
 pub(crate) use teams::consent_remedy;
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use unlisted::has_unlisted_targets;
+pub(crate) use updates::UPDATES_LIMIT;
 pub(crate) use violation::COMPILATION;
 pub use violation::{EVERY_LIMIT, Enforcement, Violation};
 pub(crate) use windows::WindowTime;
@@ -167,7 +171,7 @@ fn evaluate_policy(
         return;
     };
     violations.extend(failed);
-    let mut as_chaos = || {
+    let as_chaos = || {
         let mut found: Vec<Violation> = (context.policy.active_limits.iter())
             .flat_map(|limit| (limit.check)(context))
             .map(|violation| tool_remedy::adapt(context, violation))
@@ -177,7 +181,7 @@ fn evaluate_policy(
     };
     violations.extend(match Maintenance::of(context.policies(), context.case) {
         Some(maintenance) => maintenance.violations(context, as_chaos),
-        None => as_chaos(),
+        None => maintenance::taint_violations(context).unwrap_or_else(as_chaos),
     });
 }
 

@@ -7,6 +7,7 @@ use super::spelling::{did_you_mean, nearest};
 use crate::base::object::{Field, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::base::selector_text::{read_namespaces, read_valid};
+use crate::model::assessment::ephemeral_engine;
 use crate::model::inventory::{
     EmptyWorkload, FamilyKind, Group, Inventory, Namespace, Pod, PodId, by_image, families,
     shipped_profiles,
@@ -79,7 +80,7 @@ impl ProtectedSelector {
             candidates().filter(has_labels).map(|it| it.namespace.as_str()).collect();
         let is_covered = |it: &Group| {
             self.covers(it, &[], inventory)
-                || self.covers_kind(it) && matching.contains(it.namespace.as_str())
+                || self.covers_kind(it, inventory) && matching.contains(it.namespace.as_str())
         };
         if inventory.pods().len() == 0
             || groups().any(is_covered)
@@ -124,7 +125,7 @@ impl ProtectedSelector {
         others: &[PodId],
         inventory: &Inventory,
     ) -> bool {
-        self.covers_kind(group)
+        self.covers_kind(group, inventory)
             && self.covers_namespace(namespace)
             && self.covers_pods(group.members.iter().chain(others), inventory)
     }
@@ -133,7 +134,7 @@ impl ProtectedSelector {
     /// its template.
     pub(super) fn covers_empty(&self, workload: &EmptyWorkload, inventory: &Inventory) -> bool {
         let EmptyWorkload { group, labels, .. } = workload;
-        self.covers_kind(group)
+        self.covers_kind(group, inventory)
             && self.covers_namespace(inventory.namespace(&group.namespace))
             && labels.as_ref().is_none_or(|it| self.pods.matches(it))
     }
@@ -162,19 +163,19 @@ impl ProtectedSelector {
         pods.peek().is_none() || pods.any(|labels| self.pods.matches(labels))
     }
 
-    fn covers_kind(&self, group: &Group) -> bool {
+    fn covers_kind(&self, group: &Group, inventory: &Inventory) -> bool {
         let Some(kinds) = &self.databases else {
             return true;
         };
-        let Some(database) = &group.database else {
+        let own = group.database.as_ref().map(|database| database.engine.as_str());
+        let Some(own) = own.or_else(|| ephemeral_engine(inventory, group)) else {
             return false;
         };
         // Zalando's kind `postgresql` is also an engine, and stands only for that kind.
-        let is_engine =
-            |name: &str| database.engine == name && families().all(|it| it.kind != name);
+        let is_engine = |name: &str| own == name && families().all(|it| it.kind != name);
         let named = |kind: &String| kind == "*" || group.has_kind(kind) || is_engine(kind);
         let is_variant = |engine: &String| {
-            let rest = database.engine.strip_prefix(engine.as_str());
+            let rest = own.strip_prefix(engine.as_str());
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
         };
         kinds.iter().any(named) || self.engines.iter().any(is_variant)

@@ -9,7 +9,8 @@ use crate::model::inventory::{Group, PodId, SelectionTime, Writer};
 use crate::operators::DatabaseOperator;
 
 /// Remedy for a taint that removes pods. `drains` replaces it for evictions and pod deletions.
-pub(super) const DRAIN_INSTEAD: &str = "drain the node instead, which respects PodDisruptionBudgets; firebreak judges its evictions only with guardPods";
+pub(super) const DRAIN_INSTEAD: &str =
+    "drain the node instead, which respects PodDisruptionBudgets";
 
 /// A field of the chaos object and advice on how to change it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

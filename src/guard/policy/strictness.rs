@@ -88,6 +88,7 @@ const ORDERS: &[(&str, Order)] = &[
     ("teams.requireConsent", Order::Switch),
     ("teams.secondPerson", Order::Forbids),
     ("teams.trustedNamespaces", Order::Elsewhere),
+    ("updates.whenHarmful", WARN_OR_DENY),
     ("windows.allow", Order::Hours),
     ("windows.blackouts", Order::Forbids),
     ("windows.timeZone", Order::Unordered),

@@ -89,6 +89,7 @@ impl<'o> Terms<'o> {
             ("onBreach", self.spec["onBreach"] == "Abort" && self.spec["enforcement"] == "Deny"),
             ("teams", teams.isolate || teams.require_consent || !teams.second_person.is_empty()),
             ("deletions", true),
+            ("updates", self.spec["updates"]["whenHarmful"] == "Deny"),
             (KEEP_VOLUMES, true),
         ];
         let others =
@@ -321,7 +322,7 @@ impl<'o> Comparison<'o> {
 /// Whether `drains` decides what a part means for evictions.
 fn binds_evictions(terms: &Terms<'_>, part: &str) -> bool {
     match part {
-        "deletions" | "teams" | "onBreach" | "suspectedChaos" => false,
+        "deletions" | "updates" | "teams" | "onBreach" | "suspectedChaos" => false,
         // Every policy has this part, also one that is only about deletions.
         "limits.effects" => !entries(terms.at(part)).iter().any(|effect| effect == "Down"),
         _ => true,

@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use super::{Assessment, age_of};
-use crate::model::inventory::{Database, Group, Inventory, PodId, RunningBackup, Writer};
+use crate::model::inventory::{
+    Database, Group, Inventory, PodId, Quorum, RunningBackup, Writer, to_u32,
+};
 use crate::operators::{DatabaseOperator, Settings};
 
 /// Time after which a running backup is stuck, and no longer keeps its database busy.
@@ -38,6 +40,12 @@ pub(crate) struct MemberCount {
 }
 
 impl MemberCount {
+    /// Counts the members of a database, or the pods of a workload.
+    pub(crate) fn of(inventory: &Inventory, group: &Group) -> Self {
+        let up = group.members.iter().filter(|member| inventory.pod(**member).healthy).count();
+        Self { up: to_u32(up), size: group.size }
+    }
+
     pub(crate) fn is_complete(self) -> bool {
         self.up >= self.size
     }
@@ -76,11 +84,11 @@ impl<'a> Health<'a> {
     }
 
     pub(crate) fn count_up(self) -> u32 {
-        u32::try_from(self.members_up().count()).unwrap_or(u32::MAX)
+        MemberCount::of(self.inventory, self.group).up
     }
 
     pub(crate) fn lacks_members(self) -> bool {
-        !MemberCount { up: self.count_up(), size: self.group.size }.is_complete()
+        !MemberCount::of(self.inventory, self.group).is_complete()
     }
 
     /// Returns the problem that its operator or its profile reports.
@@ -114,7 +122,7 @@ impl<'a> Health<'a> {
     }
 
     fn has_quorum(self) -> bool {
-        self.has_quorum_of(|member| self.is_up(member))
+        !self.database.replication.has_no_server && self.has_quorum_of(|member| self.is_up(member))
     }
 
     pub(super) fn has_quorum_of(self, counts: impl Fn(PodId) -> bool) -> bool {
@@ -150,9 +158,40 @@ impl<'a> Health<'a> {
         }
     }
 
+    /// Returns how many healthy members other than the primary it can lose now and keep
+    /// its quorums, whichever they are.
+    pub(crate) fn spare_members(self) -> u32 {
+        let Self { group, database, .. } = self;
+        if database.replication.has_no_server {
+            return 0;
+        }
+        let primaries: &[PodId] = match (&database.writer, database.quorum) {
+            (Writer::Known(primaries), _) => primaries,
+            (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => &[],
+            (Writer::Any { .. } | Writer::Untold { .. }, _) => return 0,
+        };
+        let counts = |members: &[PodId]| {
+            let healthy = members.iter().filter(|id| self.is_up(**id));
+            let others = healthy.clone().filter(|id| !primaries.contains(id));
+            (to_u32(healthy.count()), to_u32(others.count()))
+        };
+        // A quorum that survives the loss of all of its other members sets no limit.
+        let limit = |(members, votes, quorum): (&[PodId], u32, Quorum)| {
+            let (_, others) = counts(members);
+            let spare = votes.checked_sub(quorum.needs());
+            spare.map_or(Some(0), |spare| (spare < others).then_some(spare))
+        };
+        let sets = database.voter_sets().iter();
+        let sets =
+            sets.map(|set| (set.members.as_slice(), set.votes(|id| self.is_up(id)), set.quorum));
+        let (healthy, others) = counts(&group.members);
+        let all = sets.chain([(group.members.as_slice(), healthy, database.quorum)]);
+        all.filter_map(limit).fold(others, u32::min)
+    }
+
     /// Whether it would serve after the loss of any one member. That is unknown without its primary.
     pub(crate) fn is_redundant(self) -> Option<bool> {
-        let has_spare = self.inventory.spare_members(self.group, self.database) > 0;
+        let has_spare = self.spare_members() > 0;
         let mut standbys = self.database.standbys.iter();
         match &self.database.writer {
             _ if self.is_serving() == Some(false)

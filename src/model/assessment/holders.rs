@@ -4,7 +4,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::{Assessment, Placement, age_of};
+use super::{Assessment, Loss, Placement, age_of};
+use crate::base::object::Object;
 use crate::model::inventory::{BackupSource, CLAIM, Owner, Pod, UNDELETED_FROM};
 use crate::operators::BackupPlugin;
 use crate::operators::DatabaseOperator;
@@ -16,7 +17,41 @@ fn object(api_group: &str, kind: &str, name: &str) -> Owner {
     Owner { api_group: api_group.into(), kind: kind.into(), name: name.into() }
 }
 
+/// Whether a new database is told to start from existing data, and so does not start empty.
+pub(crate) fn starts_from_data(resource: &Object) -> bool {
+    const SOURCES: [&str; 6] = [
+        "/spec/bootstrap/recovery",
+        "/spec/bootstrap/pg_basebackup",
+        "/spec/bootstrapFrom",
+        "/spec/clone",
+        "/spec/dataSource",
+        "/spec/initDB",
+    ];
+    resource.annotation(UNDELETED_FROM).is_some()
+        || SOURCES.iter().any(|field| resource.value().pointer(field).is_some())
+}
+
 impl Assessment<'_> {
+    /// Whether the deletion of its resource deletes the data of its latest backup.
+    pub(crate) fn loses_backups_with_resource(self, orphans: bool) -> bool {
+        let resource = self.definition().and_then(|definition| definition.resource.as_deref());
+        // A finalizer empties the repositories, whoever owns them.
+        if resource.and_then(DatabaseOperator::repository_finalizer_of).is_some() {
+            return true;
+        }
+        let data = self.id().and_then(|id| self.inventory.data(id));
+        let mut repositories = data.into_iter().flat_map(|data| &data.repositories);
+        // The garbage collector spares an orphan, and a retained volume outlives its claim.
+        if orphans
+            || repositories
+                .any(|claim| self.inventory.retains_volume_of(&self.group.namespace, claim))
+        {
+            return false;
+        }
+        let best = self.best_against(Loss::Resource);
+        best.is_some_and(|(_, survival)| survival.outlives(Loss::Resource) == Some(false))
+    }
+
     fn backup_object(self, name: &str) -> Option<Owner> {
         let operator = DatabaseOperator::of(&self.group.api_group)?;
         Some(object(operator.group, operator.backup.as_ref()?.kind, name))
@@ -82,18 +117,8 @@ impl Assessment<'_> {
     pub(crate) fn replaced_deletion(self) -> Option<Timestamp> {
         let data = self.inventory.data(self.id()?)?;
         let resource = self.definition().and_then(|definition| definition.resource.as_deref());
-        let sources = [
-            "/spec/bootstrap/recovery",
-            "/spec/bootstrap/pg_basebackup",
-            "/spec/bootstrapFrom",
-            "/spec/clone",
-            "/spec/dataSource",
-        ];
         let is_restored = self.group.annotations.contains_key(UNDELETED_FROM)
-            || resource.is_some_and(|own| {
-                own.annotation(UNDELETED_FROM).is_some()
-                    || sources.iter().any(|field| own.value().pointer(field).is_some())
-            });
+            || resource.is_some_and(starts_from_data);
         let oldest = data.volumes.iter().map(|volume| volume.created).min()??;
         let released = self.inventory.released_volumes().iter().filter(|old| {
             old.namespace == self.group.namespace

@@ -18,6 +18,7 @@ mod problems;
 mod survival;
 mod losses;
 mod volumes;
+mod outlook;
 mod removal;
 mod released;
 
@@ -31,14 +32,16 @@ use crate::model::inventory::{
 pub(crate) use archive::Archive;
 pub(crate) use drills::Evidence;
 pub(crate) use health::{Health, MemberCount};
+pub(crate) use holders::starts_from_data;
 pub(crate) use losses::{DataGone, Remains, Scenario};
+pub(crate) use outlook::{CopyLoss, Outage, Outlook};
 pub(crate) use plan::{Plan, backup_times, gap_beyond, parse_schedule, plan_of_tools};
 pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_seconds};
 pub(crate) use removal::RemovalHazard;
 pub(crate) use restore_points::{Backup, Flaw, NoBackup};
-pub(crate) use shared_archives::SharedArchives;
+pub(crate) use shared_archives::{SharedArchives, archives_of};
 pub(crate) use survival::{Loss, Placement, Survival};
-pub(crate) use volumes::{VolumeHazard, is_cache, volume_hazard};
+pub(crate) use volumes::{VolumeHazard, ephemeral_engine, is_cache, volume_hazard};
 
 /// Age at which a daily backup is overdue, where no policy sets a limit.
 pub(crate) const DEFAULT_BACKUP_MAX_AGE: Duration = Duration::from_hours(26);

@@ -1,16 +1,13 @@
-//! Whether a database keeps serving, and keeps its data, while the pod of one member is replaced.
+//! Whether a database can spare the pods of some members now.
 
-use super::{Archive, Assessment, VolumeHazard, is_cache, volume_hazard};
+use super::{Archive, Assessment, Outage};
 use crate::model::inventory::{PodId, Writer};
 use crate::operators::DatabaseOperator;
 
-/// Why the pod of a member should not go now. The first that applies is reported.
+/// Why the pods of some members should not go now. The first that applies is reported.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum RemovalHazard {
-    LastMember,
-    LosesQuorum,
-    /// It is the primary, and no standby can take over.
-    NoSuccessor,
+    Outage(Outage),
     /// Another member is away, or the database is changing, as the phrase says.
     Unsettled(String),
     /// It is the primary, so writes stop until a standby has taken over.
@@ -20,38 +17,18 @@ pub(crate) enum RemovalHazard {
 }
 
 impl Assessment<'_> {
-    pub(crate) fn removal_hazard(self, member: PodId) -> Option<RemovalHazard> {
-        let health = self.health();
-        let stays = |other: PodId| other != member && health.is_up(other);
-        if !health.members_up().any(stays) {
-            Some(RemovalHazard::LastMember)
-        } else if !health.has_quorum_of(stays) {
-            Some(RemovalHazard::LosesQuorum)
-        } else if self.is_primary(member) && self.successor(member).is_none() {
-            Some(RemovalHazard::NoSuccessor)
+    pub(crate) fn removal_hazard(self, members: &[PodId]) -> Option<RemovalHazard> {
+        let outlook = self.without(members);
+        if let Some(outage) = outlook.outage() {
+            Some(RemovalHazard::Outage(outage))
         } else if let Some(cause) = self.instability() {
             Some(RemovalHazard::Unsettled(cause))
-        } else if self.is_primary(member) {
+        } else if outlook.lost_primary().is_some() {
             Some(RemovalHazard::Failover)
         } else {
             matches!(self.database.writer, Writer::Untold { .. })
                 .then_some(RemovalHazard::UnknownPrimary)
         }
-    }
-
-    /// Whether the data goes with the pod of a member, and no other member would bring it back.
-    pub(crate) fn is_erased_with(self, member: PodId) -> bool {
-        let hazard = self.id().and_then(|id| volume_hazard(self.inventory, id));
-        hazard.is_some_and(VolumeHazard::goes_with_pod)
-            && !is_cache(self.engine())
-            && matches!(
-                self.removal_hazard(member),
-                Some(
-                    RemovalHazard::LastMember
-                        | RemovalHazard::LosesQuorum
-                        | RemovalHazard::NoSuccessor
-                )
-            )
     }
 
     /// Says why its members are not settled, if they are not. A failing log archive does not count, and
@@ -94,12 +71,27 @@ impl Assessment<'_> {
         matches!(&self.database.writer, Writer::Known(primaries) if primaries.contains(&member))
     }
 
-    /// Returns a standby that can take over from a primary, on another node if there is one.
-    pub(crate) fn successor(self, primary: PodId) -> Option<PodId> {
-        let node_of = |member: PodId| self.inventory.pod(member).node;
-        let standbys = self.database.standbys.iter().copied();
-        standbys
-            .filter(|standby| self.health().is_up(*standby) && !self.is_primary(*standby))
-            .min_by_key(|standby| node_of(*standby) == node_of(primary))
+    /// Returns the standby to which its operator switches over by itself, once the node of the primary is cordoned.
+    /// That operator passes over the standbys on cordoned nodes.
+    pub(crate) fn automatic_successor(self, primary: PodId) -> Option<PodId> {
+        let operator = DatabaseOperator::of_database(self.group)?;
+        let successor = self.without(&[primary]).successor()?;
+        let node = self.inventory.pod(successor).node?;
+        let stays =
+            Some(node) != self.inventory.pod(primary).node && !self.inventory.is_cordoned(node);
+        (operator.settings.leaves_cordoned_node && stays).then_some(successor)
+    }
+
+    /// Whether its primary is changing, or its operator is about to change that because of a drain.
+    pub(crate) fn is_switching_over(self) -> bool {
+        let Writer::Known(primaries) = &self.database.writer else {
+            return false;
+        };
+        let is_leaving = |primary: &PodId| {
+            let node = self.inventory.pod(*primary).node;
+            node.is_some_and(|node| self.inventory.is_cordoned(node))
+                && self.automatic_successor(*primary).is_some()
+        };
+        primaries.len() > 1 || primaries.iter().any(is_leaving)
     }
 }

@@ -21,7 +21,7 @@ impl<'a> SharedArchives<'a> {
     pub(crate) fn of(inventory: &'a Inventory) -> Self {
         let mut writers = BTreeMap::<_, Vec<&Group>>::new();
         for (_, group) in inventory.groups() {
-            for location in locations(inventory, group).unwrap_or_default() {
+            for location in archives_of(inventory, group).unwrap_or_default() {
                 let known = writers.entry((group.api_group.as_str(), location)).or_default();
                 // The shards of one resource share their archive by design.
                 if known.iter().all(|other| other.resource() != group.resource()) {
@@ -46,7 +46,8 @@ impl<'a> SharedArchives<'a> {
     }
 }
 
-fn locations(inventory: &Inventory, group: &Group) -> Option<Vec<ArchiveLocation>> {
+/// Returns the archives that a database writes its log to, if its operator's resource shows them.
+pub(crate) fn archives_of(inventory: &Inventory, group: &Group) -> Option<Vec<ArchiveLocation>> {
     // An archive that is known to fail is a problem of its own, and nothing is written to it.
     if group.is_scratch
         || matches!(group.database.as_ref()?.backup_facts.log, LogArchive::Broken(_))

@@ -1,6 +1,6 @@
 //! Whether the data of a database is safe on its volumes.
 
-use crate::model::inventory::{GroupId, Inventory};
+use crate::model::inventory::{Group, GroupId, Inventory};
 
 /// A way in which ordinary work, such as a drain or an update, destroys data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,4 +48,13 @@ const CACHES: [&str; 5] = ["dragonfly", "nats", "redis", "redis-sentinel", "valk
 
 pub(crate) fn is_cache(engine: &str) -> bool {
     CACHES.iter().any(|cache| engine.starts_with(cache))
+}
+
+/// Returns the engine of a workload that keeps data which matters, and has no claim for it. Nothing shows its members or
+/// its primary, but every command counts it as a database: the loss of a pod erases the data.
+pub(crate) fn ephemeral_engine(inventory: &Inventory, group: &Group) -> Option<&'static str> {
+    if group.database.is_some() || group.api_group != "apps" {
+        return None;
+    }
+    inventory.engine_without_volume(inventory.id_of(group)?).filter(|engine| !is_cache(engine))
 }

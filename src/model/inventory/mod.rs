@@ -53,13 +53,14 @@ pub(crate) use data::database::{DELETION_NOTICE, DatabaseData, UNDELETED_FROM};
 pub(crate) use data::departed::Departed;
 pub(crate) use data::dependencies::one_of;
 pub(crate) use data::dependencies::{Dependency, DependencyRole, Part};
+pub(crate) use data::layout::DataLayout;
 pub(crate) use data::owner_kinds::{owner_kinds, usual_plural};
 pub(crate) use data::storage::CEPH_MONITORS;
 pub(crate) use data::volume::{ClaimState, DataVolume};
 pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
+pub(crate) use database::{EngineFacts, Sources, basename, by_image, chart_engine, default_ports};
 pub(crate) use database::{Family, parse_major_minor};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
-pub(crate) use database::{Sources, basename, by_image, chart_engine, default_ports};
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, LastBackup, Quorum, Writer};
 pub(crate) use manifests::declared::Declared;
@@ -75,6 +76,7 @@ pub use objects::empty::EmptyWorkload;
 pub use objects::namespace::Namespace;
 pub use objects::node::Node;
 pub use objects::pod::{Owner, Pod, PodFacts, is_dropped_annotation};
+pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
 pub(crate) use objects::scheduling::{FIRST_POLICY, Keeping};
 pub(crate) use objects::spread::SpreadRule;
@@ -144,6 +146,7 @@ pub struct Inventory {
     trimmed_objects: Option<Arc<TrimmedObjects>>,
     foreign_claims: Option<Arc<backups::foreign::ForeignClaims>>,
     departed: Arc<data::departed::Departures>,
+    predecessors: Arc<data::predecessor::Predecessors>,
 }
 
 /// Cluster state that belongs to no section.
@@ -180,10 +183,9 @@ impl Inventory {
         if origin == Origin::Manifests {
             store.volume_requests = manifests::volume_requests::VolumeRequests::of(objects);
         }
-        cache::build::inventory(
-            &World::new(&store, origin, &UnlistableKinds::default()),
-            referenced,
-        )
+        let unlistable = UnlistableKinds::default();
+        cache::build::inventory(&World::new(&store, origin, &unlistable), referenced)
+            .with_history(objects)
     }
 
     /// Creates the inventory of a cluster that has not been listed yet, or whose cache is stale.

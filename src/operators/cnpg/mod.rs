@@ -97,6 +97,13 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     }),
     data: DataFacts {
         claims: ClaimDeletion::Owned,
+        claim_names: "{name}-",
+        schedule_kinds: &[CNPG_SCHEDULE.name()],
+        pause_annotations: &[
+            "cnpg.io/fencedInstances",
+            "cnpg.io/hibernation",
+            "cnpg.io/reconciliationLoop",
+        ],
         logical_database: Some(LogicalDatabase {
             server: "/spec/cluster",
             policy: "databaseReclaimPolicy",

@@ -79,6 +79,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     settings: SETTINGS,
     data: DataFacts {
         claims: ClaimDeletion::Owned,
+        claim_names: "{name}-*-*-pgdata",
         restored_with: "create a PostgresCluster whose `spec.dataSource.pgbackrest` names the repository, its path and the stanza `db`",
         restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,
         restores_in_place: pgbackrest::restores_in_place,

@@ -12,6 +12,16 @@ use crate::model::inventory::{Group, Kind, World};
 /// What an operator deletes, and when.
 pub(crate) struct DataFacts {
     pub(crate) claims: ClaimDeletion,
+    /// Pattern of the names of the claims with the data of the database `{name}`, without the digits at their end.
+    pub(crate) claim_names: &'static str,
+    /// Paths of the fields that give the members a volume which goes with their pods or their nodes.
+    pub(crate) ephemeral_volumes: &'static [&'static str],
+    /// Paths of the fields that say where in its volume a member keeps the data.
+    pub(crate) data_paths: &'static [&'static str],
+    /// Kinds besides its resource that schedule backups.
+    pub(crate) schedule_kinds: &'static [&'static str],
+    /// Annotations that stop a database, its members or its reconciling.
+    pub(crate) pause_annotations: &'static [&'static str],
     /// The object that restores a backup over the live database.
     pub(crate) restore: Option<RestoreResource>,
     pub(crate) logical_database: Option<LogicalDatabase>,
@@ -58,6 +68,11 @@ impl DataFacts {
     pub(in crate::operators) const NONE: Self = Self {
         // Unknown means the worst case.
         claims: ClaimDeletion::ByOperator,
+        claim_names: "",
+        ephemeral_volumes: &[],
+        data_paths: &[],
+        schedule_kinds: &[],
+        pause_annotations: &[],
         restore: None,
         logical_database: None,
         deletes_backups: false,

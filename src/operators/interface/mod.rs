@@ -14,7 +14,7 @@ use std::sync::LazyLock;
 
 use crate::backup::Dialect;
 use crate::base::object::Object;
-use crate::model::inventory::{Family, Group, has_finalizer};
+use crate::model::inventory::{Family, Group, Kind, has_finalizer};
 use crate::run::restore::Drill;
 
 pub(crate) use archive::{ArchiveLocation, ArchiveSetting};
@@ -171,6 +171,12 @@ impl DatabaseOperator {
     pub(crate) fn repository_finalizer_of(resource: &Object) -> Option<&'static str> {
         let mut finalizers = Self::all().filter_map(|operator| operator.data.repository_finalizer);
         finalizers.find(|finalizer| has_finalizer(resource, finalizer))
+    }
+
+    /// Returns the kinds besides its resource that say where and when its databases are backed up.
+    pub(crate) fn backup_setting_kinds(&self) -> impl Iterator<Item = Kind> {
+        let schedules = self.data.schedule_kinds.iter().map(|kind| Kind::new(self.group, kind));
+        schedules.chain(self.backup_plugin.as_ref().map(|plugin| plugin.store))
     }
 
     /// Returns the resource name used in URLs and RBAC rules.

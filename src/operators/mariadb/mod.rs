@@ -43,6 +43,9 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     chart: Some("mariadb-operator"),
     data: DataFacts {
         claims: ClaimDeletion::RetentionPolicy("/spec/storage/pvcRetentionPolicy"),
+        claim_names: "storage-{name}-",
+        ephemeral_volumes: &["spec.storage.ephemeral"],
+        schedule_kinds: &[MARIADB_BACKUP.name(), MARIADB_PHYSICAL_BACKUP.name()],
         restore: Some(RestoreResource { kind: "Restore", database: "/spec/mariaDbRef/name" }),
         logical_database: Some(LogicalDatabase {
             server: "/spec/mariaDbRef",

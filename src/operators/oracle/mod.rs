@@ -27,6 +27,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     app_names: &["mysql-operator"],
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(&[]),
+        claim_names: "datadir-{name}-",
         restored_with: "create an InnoDBCluster whose `spec.initDB.dump` names the store",
         ..DataFacts::NONE
     },

@@ -29,6 +29,11 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     chart: Some("psmdb-operator"),
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(&["percona.com/delete-psmdb-pvc", "delete-psmdb-pvc"]),
+        claim_names: "mongod-data-{name}-*-",
+        ephemeral_volumes: &[
+            "spec.replsets.*.volumeSpec.emptyDir",
+            "spec.replsets.*.volumeSpec.hostPath",
+        ],
         restored_with: "create a PerconaServerMongoDB with the same Secret of users, and a PerconaServerMongoDBRestore whose `spec.backupSource` names the destination and its store",
         restore: Some(RestoreResource {
             kind: "PerconaServerMongoDBRestore",

@@ -30,6 +30,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     chart: Some("ps-operator"),
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(&["percona.com/delete-mysql-pvc"]),
+        claim_names: "datadir-{name}-mysql-",
+        ephemeral_volumes: &["spec.mysql.volumeSpec.emptyDir", "spec.mysql.volumeSpec.hostPath"],
         restored_with: "create a PerconaServerMySQL with the same Secret of users, and a PerconaServerMySQLRestore whose `spec.backupSource` names the destination and its store",
         restore: Some(RestoreResource {
             kind: "PerconaServerMySQLRestore",

@@ -34,6 +34,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     chart: Some("pg-operator"),
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(&[DELETE_CLAIMS]),
+        claim_names: "{name}-*-*-pgdata",
         restored_with: "create a PerconaPGCluster whose `spec.dataSource.pgbackrest` names the repository, its path and the stanza `db`",
         restore: Some(RestoreResource { kind: "PerconaPGRestore", database: "/spec/pgCluster" }),
         restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,

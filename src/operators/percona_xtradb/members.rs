@@ -79,11 +79,22 @@ fn database(evidence: &Evidence<'_>) -> Database {
         paused: percona::paused(resource),
         replication: Replication {
             sole_writer: has_proxy.then_some(SoleWriter::Routed),
+            has_no_server: awaits_recovery(evidence, &sets[0]),
             ..CommitWait::All.into()
         },
         restored: history.restored,
         ..Database::with_backups(history.into_facts(log, schedules))
     }
+}
+
+/// After a crash of all members, each pod is Ready while it waits for recovery, and only the status shows that.
+fn awaits_recovery(evidence: &Evidence<'_>, stateful_set: &str) -> bool {
+    let resource = evidence.value();
+    // A count of zero is left out. So are the pods of an old revision during a rollout.
+    count(resource, "/status/pxc/size") > Some(0)
+        && count(resource, "/status/pxc/ready").unwrap_or(0) == 0
+        && text(resource, "/status/state") != "ready"
+        && evidence.rollout(stateful_set).is_none()
 }
 
 /// Returns the member that the proxy most likely sends writes to: member 0 if it is healthy,

@@ -30,6 +30,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     chart: Some("pxc-operator"),
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(&["percona.com/delete-pxc-pvc", "delete-pxc-pvc"]),
+        claim_names: "datadir-{name}-pxc-",
+        ephemeral_volumes: &["spec.pxc.volumeSpec.emptyDir", "spec.pxc.volumeSpec.hostPath"],
         restored_with: "create a PerconaXtraDBCluster with the same Secret of users, and a PerconaXtraDBClusterRestore whose `spec.backupSource` names the destination and its store",
         restore: Some(RestoreResource {
             kind: "PerconaXtraDBClusterRestore",

@@ -33,26 +33,30 @@ pub(super) fn removes_repositories(old: &Object, new: &Object) -> bool {
     before.iter().any(|(_, is_volume)| *is_volume) && before.is_disjoint(&repositories(new))
 }
 
-/// Returns the ID of the restore in place that a resource asks pgBackRest for, unless that has begun.
-fn pending_restore(cluster: &Object) -> Option<&str> {
-    let value = cluster.value();
+/// Returns the ID of the restore in place that a resource asks pgBackRest for.
+fn requested_restore(cluster: &Object) -> Option<&str> {
     let id = RESTORE_ANNOTATIONS.iter().find_map(|key| cluster.annotation(key))?;
-    let is_enabled = value["spec"]["backups"]["pgbackrest"]["restore"]["enabled"] == true;
-    (is_enabled && !id.is_empty() && value["status"]["pgbackrest"]["restore"]["id"] != id)
-        .then_some(id)
+    let is_enabled = cluster.value()["spec"]["backups"]["pgbackrest"]["restore"]["enabled"] == true;
+    (is_enabled && !id.is_empty()).then_some(id)
 }
 
-/// Whether a running cluster of pgBackRest gets a `dataSource` that it was not created from. Its operator then restores
-/// that over the data.
+/// Returns that ID, unless the restore has begun.
+fn pending_restore(cluster: &Object) -> Option<&str> {
+    requested_restore(cluster)
+        .filter(|id| cluster.value()["status"]["pgbackrest"]["restore"]["id"] != *id)
+}
+
+/// Whether a running cluster of pgBackRest falls to a `dataSource` that its latest restore was not from. Its operator then
+/// restores that over the data.
 fn gets_data_source(old: &Object, new: &Object) -> bool {
-    let has_source = |cluster: &Object| {
-        ["pgbackrest", "postgresCluster"]
-            .iter()
-            .any(|key| cluster.value()["spec"]["dataSource"][key].is_object())
+    // A restore in place takes precedence for as long as it is asked for, even after it has finished.
+    let wants_source = |cluster: &Object| {
+        let source = &cluster.value()["spec"]["dataSource"];
+        (source["pgbackrest"].is_object() || source["postgresCluster"].is_object())
+            && requested_restore(cluster).is_none()
     };
-    let last_restore =
-        old.value()["status"]["pgbackrest"]["restore"]["id"].as_str().unwrap_or_default();
-    has_source(new) && !has_source(old) && !last_restore.starts_with("~pgo-bootstrap-")
+    let last_restore = text(old.value(), "/status/pgbackrest/restore/id");
+    wants_source(new) && !wants_source(old) && !last_restore.starts_with("~pgo-bootstrap-")
 }
 
 pub(super) fn requested_store<'v>(request: &Value, spec: &'v Value) -> Option<&'v Value> {

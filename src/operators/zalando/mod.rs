@@ -32,6 +32,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     needs_api_server: true,
     data: DataFacts {
         claims: ClaimDeletion::ByOperator,
+        claim_names: "pgdata-{name}-",
+        data_paths: &["spec.volume.subPath"],
         // By default, the operator sets no owner references.
         may_lack_owner_references: true,
         keeps_claims: members::keeps_claims,

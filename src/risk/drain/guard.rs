@@ -6,6 +6,7 @@ use super::DrainCheck;
 use crate::base::request::Request;
 use crate::guard::judge::judge;
 use crate::guard::policy::{Enforcement, PolicySet};
+use crate::model::assessment::Assessment;
 use crate::model::inventory::{Inventory, PodId};
 use crate::risk::Subject;
 use crate::risk::scheduler::Moves;
@@ -23,11 +24,11 @@ impl<'i> Guard<'i> {
         let pairs: Vec<(PodId, PodId)> = subjects
             .filter_map(|subject| {
                 let &[primary] = subject.primaries() else { return None };
-                let mut standbys = subject.healthy_standbys().into_iter();
-                Some((
-                    primary,
-                    standbys.find(|pod| inventory.pod(*pod).node != inventory.pod(primary).node)?,
-                ))
+                let successor = Assessment::of(inventory, subject.group, now)?
+                    .without(&[primary])
+                    .successor()?;
+                (inventory.pod(successor).node != inventory.pod(primary).node)
+                    .then_some((primary, successor))
             })
             .collect();
         Self { switched: inventory.after_switchovers(&pairs), policies, now }
@@ -44,7 +45,8 @@ impl<'i> Guard<'i> {
         check: &mut DrainCheck,
     ) {
         let primary = subject.primaries().iter().find(|pod| pods.contains(pod));
-        let successor = subject.healthy_standbys().into_iter().find(|pod| !pods.contains(pod));
+        let database = Assessment::of(subject.inventory, subject.group, self.now);
+        let successor = database.and_then(|database| database.without(pods).successor());
         let switchover = primary.and(successor);
         let is_switched = switchover.is_some() && is_switched_first;
         let inventory = if is_switched { &self.switched } else { subject.inventory };

@@ -4,6 +4,7 @@
 
 mod budgets;
 mod guard;
+mod switchover;
 mod waves;
 mod notes;
 
@@ -151,12 +152,9 @@ impl<'i> Drains<'i> {
         let inventory = self.inventory;
         let group = inventory.group(id);
         // Nothing shows that the pods of a mere workload replicate.
-        // A primary that nothing replaces starts again empty.
-        let has_copy = |subject: Subject<'_>| {
-            subject.healthy.len() > pods.len() && !subject.lose(pods).is_outage()
-        };
+        let has_copy = |database: Assessment<'_>| database.without(pods).outage().is_none();
         if !volume_hazard(inventory, id).is_some_and(VolumeHazard::goes_with_pod)
-            || Subject::of(id, inventory).is_some_and(has_copy)
+            || Assessment::of(inventory, group, self.now).is_some_and(has_copy)
         {
             return;
         }
@@ -233,6 +231,11 @@ impl<'i> Drains<'i> {
                 && subject.settings().leaves_cordoned_node
                 && self.budgets.holds_primary(**primary)
         });
+        if let Some(primary) = moved_by_operator
+            && let Some(obstacle) = self.switchover_obstacle(subject, *primary, pods, moves)
+        {
+            return check.obstacles.push(obstacle);
+        }
         check.notes.extend(moved_by_operator.map(|primary| {
             let name = &self.inventory.pod(*primary).name;
             format!(

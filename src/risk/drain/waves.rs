@@ -152,7 +152,8 @@ impl Planner<'_, '_> {
                     .is_unrecognized(id)
                     .then_some("it has volumes, and is not recognized as a database"),
             };
-            self.order.notes.extend(doubt.map(|doubt| {
+            // A lone pod survives no loss of its node, whatever it runs.
+            self.order.notes.extend(doubt.filter(|_| group.members.len() > 1).map(|doubt| {
                 format!("{group} is assumed to survive the loss of one node: {doubt}")
             }));
             if subject.is_some() || doubt.is_some() || system.is_some() {

@@ -40,6 +40,12 @@ fn more_members(subject: &Subject<'_>, voters: Option<&str>) -> String {
         format!(
             "have its operator add {members} on other nodes, with replication and automatic failover"
         )
+    } else if subject.group.size > 1
+        && subject.group.database.iter().any(|own| own.quorum.needs() > 1)
+    {
+        format!(
+            "add {members} on other nodes, and have each join as its documentation says; or accept this risk"
+        )
     } else {
         format!(
             "add {members} with an operator or a chart that sets up replication, or accept this risk; more replicas of its workload would not copy the data"

@@ -18,6 +18,7 @@ use crate::chaos::{self, Action, Experiment};
 use crate::guard::blast::{self, BlastRadius};
 use crate::guard::judge::{end_with_workflow, policy_independent};
 use crate::guard::policy::{self, PolicyCase, PolicySet, ReasonCode, Requester, Violation};
+use crate::model::assessment::MemberCount;
 use crate::model::inventory::{ActiveExperiment, GroupId, Inventory, PodId, Writer};
 use crate::run::pin::RUN_UID_LABEL;
 
@@ -138,12 +139,9 @@ impl Baseline {
 
     /// Returns the number of members that are down and that no live chaos accounts for.
     fn other_failures(&self, id: GroupId) -> u32 {
-        let group = self.inventory.group(id);
-        let members = group.members.iter();
-        let healthy = members.filter(|it| self.inventory.pod(**it).healthy);
+        let MemberCount { up, size } = MemberCount::of(&self.inventory, self.inventory.group(id));
         let removed = self.removed.get(&id).copied().unwrap_or_default();
-        let healthy = u32::try_from(healthy.count()).unwrap_or(u32::MAX);
-        group.size.saturating_sub(removed).saturating_sub(healthy)
+        size.saturating_sub(removed).saturating_sub(up)
     }
 
     /// Whether a violation rests on a primary that is not known. A fault on the primary causes that.

@@ -18,6 +18,7 @@ use crate::base::shell::shell_quote;
 use crate::chaos;
 use crate::guard::judge::{Decision, Verdict, judge};
 use crate::guard::policy::{PolicySet, overrides};
+use crate::model::assessment::MemberCount;
 use crate::model::inventory::{GroupId, Inventory, PodId, Writer, injection_times};
 
 /// Time that a tool gets to end its faults.
@@ -182,9 +183,7 @@ impl Overdue<'_, '_> {
             .min_by_key(|pod| (is_healthy(pod), is_primary(pod), self.is_denied(**pod, inventory)));
         let Some(&next) = next else { return wait(String::new()) };
         let name = &inventory.pod(next).name;
-        let is_complete =
-            group.members.iter().filter(|pod| is_healthy(pod)).count() >= group.size as usize;
-        if is_healthy(&next) && !is_complete {
+        if is_healthy(&next) && !MemberCount::of(inventory, group).is_complete() {
             return wait(format!(
                 "wait until {group} is healthy, then repeat the stop for the next pod"
             ));

@@ -1,4 +1,4 @@
-//! The optional webhook configurations of the guard on deletions. Secrets are never among their resources.
+//! The optional webhook configurations of the guard on data. Secrets are never among their resources.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,7 +22,7 @@ pub(crate) const NAME: &str = "firebreak-data";
 const TIMEOUT_SECONDS: u32 = 3;
 
 /// API group and resource.
-type Resource = (&'static str, &'static str);
+pub(super) type Resource = (&'static str, &'static str);
 
 /// The resources of Kubernetes and its add-ons whose deletion can destroy data.
 const HOLDERS: [Resource; 6] = [
@@ -35,7 +35,7 @@ const HOLDERS: [Resource; 6] = [
 ];
 
 /// Returns the resources of the kind that `select` picks from each operator.
-fn of_operators(select: fn(&DatabaseOperator) -> Option<&'static str>) -> Vec<Resource> {
+pub(super) fn of_operators(select: fn(&DatabaseOperator) -> Option<&'static str>) -> Vec<Resource> {
     let kinds = DatabaseOperator::by_group().filter_map(|own| Some((own.group, select(own)?)));
     kinds
         .flat_map(|(group, kind)| of_kind(group, kind))
@@ -43,7 +43,7 @@ fn of_operators(select: fn(&DatabaseOperator) -> Option<&'static str>) -> Vec<Re
         .collect()
 }
 
-fn databases() -> Vec<Resource> {
+pub(super) fn databases() -> Vec<Resource> {
     let of_profiles = owner_kinds().iter().map(|((group, _), plural)| (*group, plural.as_str()));
     of_operators(|operator| Some(operator.kind)).into_iter().chain(of_profiles).collect()
 }
@@ -53,7 +53,7 @@ fn logical_databases() -> Vec<Resource> {
     operators.map(|operator| (operator.group, "databases")).collect()
 }
 
-fn backups() -> Vec<Resource> {
+pub(super) fn backups() -> Vec<Resource> {
     of_operators(|own| Some(own.backup.as_ref().filter(|_| own.data.deletes_backups)?.kind))
 }
 
@@ -80,7 +80,7 @@ fn restore_annotations() -> Vec<&'static str> {
 }
 
 /// Builds one rule for each API group.
-fn rules(operations: &[&str], resources: &[&[Resource]]) -> Value {
+pub(super) fn rules(operations: &[&str], resources: &[&[Resource]]) -> Value {
     let mut groups = BTreeMap::<&str, BTreeSet<&str>>::new();
     for (group, resource) in resources.concat() {
         groups.entry(group).or_default().insert(resource);
@@ -90,12 +90,12 @@ fn rules(operations: &[&str], resources: &[&[Resource]]) -> Value {
         .collect()
 }
 
-fn annotation_differs(keys: &[&str]) -> String {
+pub(super) fn annotation_differs(keys: &[&str]) -> String {
     let value = |root: &str| super::identities::annotation(root);
     format!("{}.exists(key, {} != {})", json!(keys), value("object"), value("oldObject"))
 }
 
-fn with_conditions(
+pub(super) fn with_conditions(
     mut webhook: Value,
     support: MatchConditionSupport,
     conditions: &[&(&str, String)],
@@ -156,6 +156,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         ),
         ping_webhook("ping.data", crate::admit::ping::OF_DATA_GUARD),
     ];
+    webhooks.extend(super::update_guard::webhooks(support, &is_changed.1));
     webhooks.extend((support == MatchConditionSupport::Known).then(signature_webhook));
     configuration(NAME, &webhooks)
 }

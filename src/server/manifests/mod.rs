@@ -12,6 +12,7 @@ mod identities;
 mod hold;
 pub mod backups;
 pub(crate) mod data_guard;
+mod update_guard;
 pub mod rbac;
 mod user_roles;
 

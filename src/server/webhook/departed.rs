@@ -13,10 +13,11 @@ use crate::admit::view::View;
 use crate::api::history::database_record::DatabaseRecord;
 use crate::base::gitops;
 use crate::base::object::Object;
-use crate::base::request::{Operation, Request, User};
+use crate::base::request::{Operation, Request};
 use crate::cluster::k8s::database_records::{claim_ref, in_namespace};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
 use crate::guard::deletion;
+use crate::guard::judge::controller;
 use crate::model::assessment::age_of;
 use crate::model::inventory::{CLAIM, Departed, Inventory, Owner};
 
@@ -41,18 +42,6 @@ fn namespace_of<'r>(request: &'r Request, inventory: &Inventory) -> Option<&'r s
     }
 }
 
-/// Whether a user may be an operator. The ServiceAccount of a script or a pipeline has no pod that keeps running.
-fn is_controller(user: &User, inventory: &Inventory) -> bool {
-    user.as_service_account().is_some_and(|(namespace, name)| {
-        let mut pods = inventory
-            .groups_in(namespace)
-            .flat_map(|(_, group)| &group.members)
-            .map(|id| inventory.pod(*id));
-        crate::chaos::has_operator_name(user)
-            || pods.any(|pod| pod.service_account == name && pod.restart_policy == "Always")
-    })
-}
-
 impl DataGuard {
     /// Adds the databases that the cache lacks, if they have left something that the request may delete. Returns a warning
     /// if that is unknown.
@@ -70,7 +59,7 @@ impl DataGuard {
         let namespace = namespace_of(request, inventory)?;
         let client = DynamicClient::new(self.client.clone());
         let may_be_operator = request.target.kind != "Namespace"
-            && is_controller(&request.user, inventory)
+            && controller::is_long_running(&request.user, inventory)
             && !gitops::is_controller(&request.user.name);
         let is_departed = |record: &DatabaseRecord| {
             let is_operated = record.api_version != "apps/v1" || record.operated_by.is_some();

@@ -14,12 +14,12 @@ use super::bodies::{error_response, invalid_review, parse_review, reply};
 use super::denials::Denials;
 use super::exemption_usage::ExemptionUsage;
 use super::lookups::{ClusterLookups, Lookups};
-use super::members;
 use super::middleware::{Deadline, TRUNCATED_BODY_BYTES, TraceParent};
 pub use super::mutation::{MutatingWebhook, mutate_router};
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
 use super::stops::{self};
+use super::{harms, members};
 use crate::admit::access::{changes_probes, requirements};
 use crate::admit::identities::{identities, is_from_suite};
 use crate::admit::view::View;
@@ -31,10 +31,10 @@ use crate::cluster::k8s::view::ViewSource;
 use crate::cluster::k8s::{Clock, probe_secrets, review};
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::cluster::telemetry::{logging, metrics, traces};
-use crate::guard::deletion;
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::Reservation;
 use crate::guard::policy::ReasonCode;
+use crate::guard::{deletion, update};
 use crate::server::recording::{JudgeInputs, Recorder, VerdictInputs};
 
 /// State of the validating webhook.
@@ -154,30 +154,17 @@ impl ValidatingWebhook {
         if let Some(verdict) = self.denial_if_not_cached(request, lookups, &mut view, now).await {
             return (verdict, VerdictInputs { now, judged: Err("the cache lacked the pod") });
         }
-        let warning = match lookups.filter(|_| request.object.is_none()) {
-            Some(lookups) => Box::pin(lookups.data.add_departed(request, &mut view, now)).await,
-            None => None,
-        };
-        let started = Instant::now();
-        let mut verdict = match lookups {
-            Some(it) => it.controllers.judge(&mut view, request, now).await,
-            None => view.admit(request, now),
-        };
-        verdict.warnings.extend(warning);
-        metrics().observe(Family::Decisions, &[], started.elapsed());
+        let mut verdict = first_verdict(request, lookups, &mut view, now).await;
         if deletion::is_about_data(request, &verdict, &view.inventory, &view.policies) {
-            if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny)
-                && let Some(current) =
-                    Box::pin(lookups.data.with_current_claims(request, &view)).await
-            {
-                view = current;
-                verdict = view.admit(request, now);
-            }
-            let (verdict, others) = self.reserve(&view, request, verdict, now, deadline).await;
-            if let Some(lookups) = lookups {
-                lookups.data.record(request, &verdict, &view.with_reservations(&others), now);
-            }
+            let judged =
+                JudgedRequest { instead: None, view: &view, request, verdict: &verdict, now };
+            let verdict = Box::pin(self.reserve_and_record(judged, lookups, deadline)).await;
             let judged = Err("the verdict depends on volumes, which are not recorded");
+            return (verdict, VerdictInputs { now, judged });
+        }
+        if update::is_about_harm(request, &verdict, &view.inventory) {
+            let judged =
+                Err("the verdict depends on nodes, volumes and backups, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
         }
         if let Some(fence) = self.fence.as_ref().filter(|_| verdict.decision == Decision::Deny)
@@ -206,6 +193,28 @@ impl ValidatingWebhook {
         };
         let judge_inputs = Ok(JudgeInputs { view, others });
         (verdict, VerdictInputs { now, judged: judge_inputs })
+    }
+
+    /// Completes the verdict on a request that concerns data, and records the request if it is admitted.
+    async fn reserve_and_record(
+        &self,
+        judged: JudgedRequest<'_>,
+        lookups: Option<&ClusterLookups>,
+        deadline: Instant,
+    ) -> Verdict {
+        let JudgedRequest { request, now, .. } = judged;
+        let (mut view, mut verdict) = (judged.view.clone(), judged.verdict.clone());
+        if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny)
+            && let Some(current) = lookups.data.with_current_claims(request, &view).await
+        {
+            view = current;
+            verdict = view.admit(request, now);
+        }
+        let (verdict, others) = self.reserve(&view, request, verdict, now, deadline).await;
+        if let Some(lookups) = lookups {
+            lookups.data.record(request, &verdict, &view.with_reservations(&others), now);
+        }
+        verdict
     }
 
     /// Waits for the cache to have a member that is being removed. Asks for a retry if it does not, and
@@ -247,6 +256,34 @@ impl ValidatingWebhook {
         let admitted = JudgedRequest { instead: None, view, request, verdict: &verdict, now };
         ledgers.admit_within(admitted, deadline.saturating_duration_since(Instant::now())).await
     }
+}
+
+/// Judges a request before any reservation. Adds to `view` what only the API server knows.
+async fn first_verdict(
+    request: &Request,
+    lookups: Option<&ClusterLookups>,
+    view: &mut View,
+    now: jiff::Timestamp,
+) -> Verdict {
+    let warning = match lookups.filter(|_| request.object.is_none()) {
+        Some(lookups) => Box::pin(lookups.data.add_departed(request, view, now)).await,
+        None => None,
+    };
+    let started = Instant::now();
+    let mut verdict = match lookups {
+        Some(it) => it.controllers.judge(view, request, now).await,
+        None => view.admit(request, now),
+    };
+    metrics().observe(Family::Decisions, &[], started.elapsed());
+    if let Some(lookups) = lookups
+        && let Some(completed) =
+            Box::pin(harms::completed_view(&lookups.client, request, &verdict, view)).await
+    {
+        *view = completed;
+        verdict = view.admit(request, now);
+    }
+    verdict.warnings.extend(warning);
+    verdict
 }
 
 /// Decides on one of firebreak's own objects.

@@ -8,6 +8,7 @@ pub mod exemption_usage;
 pub(crate) mod denial_history;
 pub(crate) mod deletions;
 mod departed;
+mod harms;
 pub mod denials;
 pub(crate) mod recognition;
 pub mod middleware;

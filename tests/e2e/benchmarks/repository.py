@@ -1,4 +1,4 @@
-"""Measures the CPU time of `check` for one file among 10,000, ten times the overlays, and a change of one application."""
+"""Measures the CPU time of `check`: for one file among 10,000, ten times the overlays, and one changed application."""
 
 import json
 import subprocess
@@ -26,7 +26,7 @@ def write(path: Path, content: Object) -> None:
 
 
 def least_cpu(directory: Path, arguments: list[str], repeats: int, expected: str = "/kill is ") -> float:
-    command = [current(), "check", *arguments]
+    command = [str(current()), "check", *arguments]
     times = []
     for _ in range(repeats):
         before = cpu_seconds()

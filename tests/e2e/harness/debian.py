@@ -13,7 +13,8 @@ PACKAGES = {
     "redis": "curl redis-sentinel redis-server",
     "proxy": "haproxy",
     "registry": "docker-registry",
-    "kills": "curl etcd-server nats-server patroni postgresql-15 python3-psycopg2 python3-pymongo python3-pymysql",
+    "kills": "curl etcd-client etcd-server nats-server patroni postgresql-15 python3-kazoo python3-psycopg2 "
+    "python3-pymongo python3-pymysql zookeeper",
 }
 # Each run imports the images, so they leave out what is never used. LLVM and Z3 serve only PostgreSQL's JIT compiler.
 EXCLUDED = ["/usr/share/doc/*", "/usr/share/locale/*", "/usr/lib/*/libLLVM*", "/usr/lib/*/libz3*", "*/bitcode/*"]

@@ -285,7 +285,7 @@ fn invalid_policy_is_rejected_even_if_another_is_in_force() {
     // Two policies may have the same name, since each may be for a different cluster.
     shop.add("policies/a.yaml", POLICY);
     shop.add("policies/b.yaml", &POLICY.replace("25", "50"));
-    assert_output(&check(), 0, &[" is allowed\n"]);
+    assert_output(&check(), 0, &["1 read: 0 denied"]);
     shop.add("policies/b.yaml", &POLICY.replace("25", "250"));
     let expected = ["invalid policy", "spec.limits.maxSharePercent"];
     assert_output(&check(), 2, &expected);

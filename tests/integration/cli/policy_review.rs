@@ -53,6 +53,10 @@ fn review_text_output() {
     let after = policy("maxPods: 0, minHealthy: 1, maxDuration: 2m");
     let ended = review(&versions(&before, &after), &[]);
     let expected = "\
+warning: policy production: the change relaxes the policy, or is not known to keep it as strict: it removes \
+limits.maxSharePercent, which was 25
+note: with `edition: 2027` in .firebreak.yaml, or with --edition 2027, a weakened policy fails the review
+
 chaos/one.yaml:1: PodChaos payments/kill-one is newly denied
   + MaxPodsExceeded  policy production, limit maxPods: a blast radius of 1 pod exceeds the limit \
 of 0
@@ -137,7 +141,12 @@ fn review_markdown_output() {
 </details>
 
 ";
-    assert_eq!(ended.out, expected);
+    let (report, warning) = ended.out.split_at(expected.len());
+    assert_eq!(report, expected);
+    assert!(
+        warning.starts_with("- warning: policy production") && warning.contains("from 1 to 9"),
+        "{warning}"
+    );
 }
 
 /// Commits all files in the directory.

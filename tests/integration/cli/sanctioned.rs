@@ -192,6 +192,11 @@ fn documented_policy_allows_a_failover_but_not_by_eviction() {
             "targets": "Primary", "native": {"podDelete": {"how": how}}})));
         dir.add("policy.yaml", policy.split("```").next().unwrap());
         dir.add("backup.json", &backup.to_string());
+        // Under the edition, an experiment in another namespace would need consent.
+        let path = dir.path().join("drill.json");
+        let mut drill: Value = serde_json::from_slice(&std::fs::read(path).unwrap()).unwrap();
+        drill["metadata"]["namespace"] = json!("databases");
+        dir.add("drill.json", &drill.to_string());
         let inputs = ["--policy=policy.yaml", "--world=backup.json", "--now=2026-11-23T10:00:00Z"];
         let ended = dir.run(&[&["check", "drill.json", &world][..], &inputs].concat());
         assert_eq!(ended.code, Some(0), "{}", ended.describe());

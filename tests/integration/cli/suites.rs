@@ -292,6 +292,6 @@ fn suite_of_the_guide_is_valid() {
     assert_has(
         &TempDir::with(&[("suite.yaml", example)]).run(&["check", "suite.yaml"]),
         0,
-        &["ExperimentSuite monthly is allowed"],
+        &["ExperimentSuite monthly could not be judged", "it selects no database", "0 denied"],
     );
 }

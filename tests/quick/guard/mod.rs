@@ -1,5 +1,6 @@
-//! Blast radius, verdicts and deletions.
+//! Blast radius, verdicts, deletions and updates.
 
 pub(crate) mod blast;
 pub(crate) mod deletion;
 pub(crate) mod judge;
+mod update;

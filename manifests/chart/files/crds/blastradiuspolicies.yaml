@@ -83,7 +83,7 @@ spec:
                   require:
                     description: |-
                       `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
-                      `Confirmation` admits it only if the loss is confirmed.
+                      `Confirmation` admits it only if the loss is confirmed. Required, unless the policy has an edition.
                     enum:
                     - Backup
                     - Confirmation
@@ -93,8 +93,6 @@ spec:
                       If true, a confirmation counts only if two people agree. ServiceAccounts do not
                       count.
                     type: boolean
-                required:
-                - require
                 type: object
               drains:
                 description: >-
@@ -124,6 +122,14 @@ spec:
                     - Deny
                     type: string
                 type: object
+              edition:
+                description: |-
+                  Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates
+                  and data without further settings, and `postgresql` in `protects.databases` means the engine.
+                  A field that is set still wins. `firebreak check --show-policies` prints the result.
+                enum:
+                - 2027
+                type: integer
               enforcement:
                 default: Deny
                 description: |-
@@ -328,7 +334,6 @@ spec:
                         - Ignore
                         type: string
                       state:
-                        default: Any
                         description: State that a database must be in before it may be hit. Defaults to `Any`.
                         enum:
                         - Healthy
@@ -735,6 +740,21 @@ spec:
                     maxItems: 64
                     type: array
                 type: object
+              updates:
+                description: >-
+                  Rules for updates, and for other requests that leave a protected database worse
+                  off.
+                properties:
+                  whenHarmful:
+                    description: |-
+                      Action to take on an unconfirmed request after which a database would not serve, not start again,
+                      lose its data or lose its backups. What is plainly meant, such as a pause, only ever gets a warning.
+                      Defaults to `Warn`.
+                    enum:
+                    - Warn
+                    - Deny
+                    type: string
+                type: object
               variables:
                 description: |-
                   Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
@@ -874,6 +894,9 @@ spec:
                     type: string
                 type: object
             type: object
+            x-kubernetes-validations:
+            - message: deletions.require must be set in a policy without an edition
+              rule: has(self.edition) || !has(self.deletions) || has(self.deletions.require)
           status:
             description: Observed state of a BlastRadiusPolicy.
             properties:

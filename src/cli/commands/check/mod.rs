@@ -24,6 +24,7 @@ mod causes;
 mod removals;
 mod removed_objects;
 mod removed_databases;
+mod commit_harms;
 mod removal_fallback;
 mod live_objects;
 
@@ -144,9 +145,9 @@ impl CheckArgs {
         }
         let mut output = match base {
             Some(base) => {
- base.leave_out_untouched(&mut run)?;
- Gate::read(base, &run, &overrides)?.judge(&overrides)?
-}
+                base.leave_out_untouched(&mut run)?;
+                Gate::read(base, &run, &overrides)?.judge(&overrides)?
+            }
             None => run.judge(&overrides)?,
         };
         if defaults.baseline.is_some() {

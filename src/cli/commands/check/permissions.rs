@@ -15,6 +15,7 @@ use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::update::CONFIRM_UPDATE;
 use crate::model::inventory::ACCEPT_RISK;
 
 fn exemptions(clusters: &[ClusterVerdicts]) -> impl Iterator<Item = &Manifest> {
@@ -88,13 +89,15 @@ impl Gate<'_> {
         found
     }
 
-    /// Returns a warning for each deletion that the change confirms, and for each risk that it accepts.
+    /// Returns a warning for each deletion and update that the change confirms, and for each risk that it accepts.
     pub(super) fn new_permissions(&self, head: &[Placed]) -> BTreeSet<String> {
         fn permissions(placed: &Placed) -> impl Iterator<Item = (&Object, &str, &str)> {
             let annotations =
                 placed.object.value()["metadata"]["annotations"].as_object().into_iter().flatten();
             annotations
-                .filter(|(key, _)| *key == CONFIRM || key.starts_with(ACCEPT_RISK))
+                .filter(|(key, _)| {
+                    *key == CONFIRM || *key == CONFIRM_UPDATE || key.starts_with(ACCEPT_RISK)
+                })
                 .filter_map(|(key, value)| Some((&placed.object, key.as_str(), value.as_str()?)))
         }
         let before = self.objects.placed.iter().flat_map(permissions);
@@ -108,6 +111,7 @@ impl Gate<'_> {
             }
             warnings.push(match key.strip_prefix(ACCEPT_RISK) {
                 Some(risk) => format!("the change accepts the risk {risk} of {object}: {value}"),
+                None if key == CONFIRM_UPDATE => format!("the change confirms harmful updates of {object}, until {value}"),
                 None => format!("the change confirms on {object} that the data of {value} may be lost, so a later change can delete it"),
             });
         }

@@ -3,8 +3,10 @@
 use jiff::Timestamp;
 
 use super::causes::with_cause;
+use super::commit_harms::CommitHarms;
 use super::live_objects::{advise_sync, claims_of_chart, resource_of, with_live_annotations};
 use super::removal_fallback::{fallback_policy, judge_with_fallback};
+use super::removed_databases::Databases;
 use super::removed_objects::{Change, Removal, changes};
 use super::verdicts::{ClusterVerdicts, LocatedVerdict};
 use crate::base::object::Object;
@@ -33,15 +35,15 @@ pub(super) struct Revisions {
     pub(super) delayed_losses: Enforcement,
 }
 
-struct Comparison<'c> {
-    revisions: &'c Revisions,
+pub(super) struct Comparison<'c> {
+    pub(super) revisions: &'c Revisions,
     /// The cluster, if one was given.
-    cluster: Option<&'c Inventory>,
+    pub(super) cluster: Option<&'c Inventory>,
     policies: &'c PolicySet,
     /// The policies of the base.
     earlier_policies: &'c PolicySet,
     fallback: &'c PolicySet,
-    now: Timestamp,
+    pub(super) now: Timestamp,
 }
 
 impl Revisions {
@@ -80,21 +82,20 @@ impl Revisions {
                 }
             }
         };
-        let databases = crate::cli::commands::check::removed_databases::Databases::new(
-            before,
-            after,
-            has_cluster,
-            self.enforcement,
-        );
+        let harms = CommitHarms::new(&comparison, before, after);
+        let databases = Databases::new(before, after, has_cluster, self.enforcement);
         let mut failure = None;
         for (old, change) in changes(&self.base.placed, &self.head) {
             match change {
                 Change::Kept(new) => {
                     add(new, Vec::from_iter(comparison.update(old, new)));
-                    add(new, databases.changed(&old.object, &new.object));
+                    add(new, harms.of_update(old, new, &databases));
                 }
                 Change::Removed(removal) => {
-                    let verdicts = comparison.strictest(old, &removal, &databases);
+                    let mut verdicts = comparison.strictest(old, &removal, &databases);
+                    if verdicts.is_empty() && removal.pruning != Pruning::Never {
+                        verdicts.extend(harms.of_removal(old));
+                    }
                     if self.broken.is_none() {
                         add(old, verdicts);
                     } else if verdicts.iter().any(|verdict| verdict.decision == Decision::Deny) {
@@ -161,7 +162,7 @@ fn may_deploy_data(placed: &Placed) -> bool {
         || Deployer::from_placed(placed).is_some_and(|deployer| deployer.remote_chart().is_some())
 }
 
-fn request(
+pub(super) fn request(
     operation: Operation,
     old: &Object,
     new: Option<&Object>,
@@ -181,12 +182,14 @@ fn request(
 }
 
 impl Comparison<'_> {
-    /// Returns the cluster, or else the objects of a revision that are around `placed`. Its own version
-    /// takes precedence over those of other overlays.
+    /// Returns the cluster, or else the objects of a revision that are around `placed`.
     fn inventory(&self, placed: &Placed, revision: &[Placed]) -> Inventory {
-        if let Some(cluster) = self.cluster {
-            return cluster.clone();
-        }
+        self.cluster.map_or_else(|| self.around(placed, revision), Inventory::clone)
+    }
+
+    /// Returns the objects of a revision that are around `placed`. Its own version takes precedence over those of other
+    /// overlays.
+    pub(super) fn around(&self, placed: &Placed, revision: &[Placed]) -> Inventory {
         let reference = placed.object.reference();
         let namespace =
             if reference.kind == "Namespace" { &reference.name } else { &reference.namespace };
@@ -232,7 +235,7 @@ impl Comparison<'_> {
         &self,
         old: &Placed,
         removal: &Removal,
-        databases: &crate::cli::commands::check::removed_databases::Databases<'_>,
+        databases: &Databases<'_>,
     ) -> Vec<Verdict> {
         let verdicts = self.removal(old, removal);
         let is_denied = verdicts.iter().any(|verdict| verdict.decision == Decision::Deny);

@@ -269,7 +269,9 @@ impl<'w> Worlds<'w> {
 
     /// Names the policies of the base that protect a group only as it was.
     fn unprotected(&self, old: &Group, new: &Group) -> Vec<String> {
-        if old.database.is_some() && new.database.is_none() {
+        // Without pods, a group counts as protected by every policy that its labels might match.
+        let is_scaled_up = old.members.is_empty() && !new.members.is_empty();
+        if is_scaled_up || old.database.is_some() && new.database.is_none() {
             return Vec::new();
         }
         let policies = self.base.rules.set.policies().iter();

@@ -19,6 +19,7 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::write_sanitized;
 use crate::guard::policy::{did_you_mean, nearest};
+use crate::model::assessment::ephemeral_engine;
 use crate::model::inventory::{Group, Inventory};
 use report::{DatabaseReport, DatabasesReport};
 
@@ -60,8 +61,19 @@ impl DatabasesArgs {
         Ok(DatabasesReport {
             version: crate::cli::report::VERSION,
             databases: groups.into_iter().filter_map(describe).collect(),
+            without_volume: self.without_volume(inventory),
             workloads: count_workloads(inventory, self.namespace.as_deref()),
         })
+    }
+
+    fn without_volume(&self, inventory: &Inventory) -> Vec<String> {
+        let groups = inventory.groups().map(|(_, group)| group);
+        let listed = groups.filter(|group| {
+            self.name.is_none() && self.namespace.iter().all(|name| group.namespace == *name)
+        });
+        listed
+            .filter_map(|group| Some(format!("{} in {group}", ephemeral_engine(inventory, group)?)))
+            .collect()
     }
 
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
@@ -113,6 +125,11 @@ pub(crate) fn select<'i>(
     let (databases, workloads): (Vec<_>, Vec<_>) = named.partition(|it| it.database.is_some());
     match (name.filter(|_| databases.is_empty()), workloads.first()) {
         (None, _) => Ok(databases),
+        (Some(_), Some(group)) if ephemeral_engine(inventory, group).is_some() => bail!(
+            "{group} is a database without a PersistentVolumeClaim, so its data goes with its pod; see `firebreak risks {}/{}`",
+            group.namespace,
+            group.name
+        ),
         (Some(_), Some(group)) => bail!(
             "{group} is not recognized as a database; `firebreak init profile {}/{}` drafts a profile for it",
             group.namespace,

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::assessment::AssessmentReport;
 use crate::base::calendar::format_duration;
-use crate::model::assessment::{Assessment, NoBackup};
+use crate::model::assessment::{Assessment, Health, NoBackup};
 use crate::model::inventory::{
     Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, Writer,
 };
@@ -14,6 +14,9 @@ use crate::model::inventory::{
 pub(super) struct DatabasesReport {
     pub(super) version: &'static str,
     pub(super) databases: Vec<DatabaseReport>,
+    /// The databases whose data goes with their pods, each as `ENGINE in KIND NAMESPACE/NAME`.
+    #[serde(rename = "withoutVolume")]
+    pub(super) without_volume: Vec<String>,
     /// Number of workloads among which they were looked for.
     pub(super) workloads: usize,
 }
@@ -127,7 +130,7 @@ impl DatabaseReport {
             leader,
             has_unmarked_primary: database.replication.sole_writer == Some(SoleWriter::Unmarked),
             quorums: quorums(group, database, inventory),
-            may_lose: inventory.spare_members(group, database),
+            may_lose: Health::of(inventory, group).map_or(0, Health::spare_members),
             unhealthy: assessment.health().complaint().map(str::to_owned),
             busy: assessment.operation().map(str::to_owned),
             paused: database.paused,

@@ -35,8 +35,8 @@ pub(super) fn list(
     report: &DatabasesReport,
     format: TableFormat,
 ) -> Result<()> {
-    let DatabasesReport { databases, workloads, .. } = report;
-    if databases.is_empty() {
+    let DatabasesReport { databases, without_volume, workloads, .. } = report;
+    if databases.is_empty() && without_volume.is_empty() {
         return writeln!(
             out,
             "No databases were recognized (workloads read: {workloads}). `firebreak init profile` drafts a profile for a workload."
@@ -44,7 +44,17 @@ pub(super) fn list(
     }
     let rows = [header(format).map(str::to_owned)].into_iter();
     let rows: Vec<_> = rows.chain(databases.iter().map(|database| row(database, format))).collect();
-    write!(out, "{}", columns(&rows))
+    if !databases.is_empty() {
+        write!(out, "{}", columns(&rows))?;
+    }
+    for database in without_volume {
+        writeln!(
+            out,
+            "{} has no PersistentVolumeClaim, so its data goes with its pod.",
+            escape_to_one_line(database)
+        )?;
+    }
+    Ok(())
 }
 
 pub(super) fn row(database: &DatabaseReport, format: TableFormat) -> [String; 12] {

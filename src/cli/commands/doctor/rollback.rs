@@ -509,6 +509,10 @@ mod tests {
         // CEL rules were widened only for new fields and values; `tests/integration/releases/released.rs` lists them.
         found.retain(|change| !change.ends_with(" x-kubernetes-validations"));
         // Only `rule NAME` is longer than before, and the old pattern rejects it.
-        assert_eq!(found, BTreeSet::from(["permits maxLength".to_owned()]));
+        // A default rejects nothing. That of `state` is now applied when a policy is read.
+        assert_eq!(
+            found,
+            BTreeSet::from(["permits maxLength".to_owned(), "state default".to_owned()])
+        );
     }
 }

@@ -157,10 +157,7 @@ impl<'s> Row<'s> {
             group,
             is_degraded: is_degraded(group, inventory),
             down: group.size.saturating_sub(healthy(group, inventory)),
-            may_lose: group
-                .database
-                .as_ref()
-                .map_or(0, |database| inventory.spare_members(group, database)),
+            may_lose: Health::of(inventory, group).map_or(0, Health::spare_members),
             is_under_chaos,
             worst_risk: risks.get(&id).copied(),
             backups: Assessment::of_data(inventory, group, snapshot.now)

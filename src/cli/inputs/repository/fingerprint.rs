@@ -72,12 +72,11 @@ impl Fingerprint {
             for path in &member.local {
                 let dir = path.is_dir().then(|| path.canonicalize().ok()).flatten();
                 // Through symlinks, the same name can mean another of the bases.
-                match dirs.iter().position(|own| dir.is_some() && *own == dir) {
-                    Some(position) => self.add(format!("base {position}")),
-                    None => {
-                        self.add("file");
-                        self.add_file(path);
-                    }
+                if let Some(position) = dirs.iter().position(|own| dir.is_some() && *own == dir) {
+                    self.add(format!("base {position}"));
+                } else {
+                    self.add("file");
+                    self.add_file(path);
                 }
             }
         }

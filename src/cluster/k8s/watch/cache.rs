@@ -16,6 +16,7 @@ use super::health::{HealthRegistry, WatchHealth};
 use super::list_watch::{Change, empty_cluster};
 use super::served::ServedKind;
 use crate::admit::view::View;
+use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::Accounts;
@@ -170,9 +171,14 @@ impl CacheWriter {
     /// Triggers discovery if the custom resources that profiles read have changed, or the need for
     /// claims has. New custom resources count as unknown until then.
     fn update_wanted_kinds(&mut self) {
-        let guards_deletions = |policy: &Object| policy.at(&["spec", "deletions"]).is_some();
+        let needs_claims = |policy: &Object| {
+            let policy = with_edition_defaults(policy);
+            ["deletions", "updates"]
+                .iter()
+                .any(|section| policy.value()["spec"][section].is_object())
+        };
         let after = Arc::new(WantedKinds {
-            skips_claims: !self.cluster.all(GROUP, POLICY).any(guards_deletions),
+            skips_claims: !self.cluster.all(GROUP, POLICY).any(needs_claims),
             ..WantedKinds::with_profiles(self.cluster.all(GROUP, PROFILE))
         });
         let before = self.context.health_registry.wanted.swap(Arc::clone(&after));

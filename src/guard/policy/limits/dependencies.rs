@@ -26,7 +26,9 @@ fn describe(loss: &DependencyLoss<'_>, databases: &[GroupId], inventory: &Invent
     };
     let consequence = match dependency.role {
         DependencyRole::Proxy => format!("which cuts off the clients of {names}"),
-        DependencyRole::Operator => format!("without which {names} cannot fail over"),
+        DependencyRole::Operator | DependencyRole::Plugin => {
+            format!("without which {names} cannot fail over")
+        }
         DependencyRole::Storage => format!("which blocks volumes of {names}"),
     };
     format!(

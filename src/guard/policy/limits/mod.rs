@@ -5,6 +5,7 @@ mod armed;
 mod backup;
 mod caveats;
 mod database;
+mod ephemeral;
 pub(super) mod dependencies;
 mod intensity;
 mod reach;
@@ -81,7 +82,7 @@ limits! {
     "minInterval" => time::min_interval, |it| it.limits.min_interval.is_some();
     "maxDuration" => time::max_duration, time::limits_duration;
     "intensity" => intensity::intensity, |it| it.limits.intensity.is_some();
-    "database.primary" => database::primary, has_database_limits;
+    "database.primary" => ephemeral::primary, has_database_limits;
     "database.quorum" => database::quorum, has_database_limits;
     "database.writeStalls" => caveats::stalls, has_database_limits;
     "database.dependencies" => dependencies::violations, has_database_limits;

@@ -107,6 +107,7 @@ pub(super) fn put_section(world: &World<'_>, mut pods: Vec<Pod>, inventory: &mut
         empty: empty::workloads(world, &pods, &groups),
         paused: empty::databases(world, &groups),
         definitions: definition::definitions(world, &pods, &groups, &owners),
+        backup_settings: definition::backup_settings(world),
         owners,
         groups,
         network_policies: network_policies(world),

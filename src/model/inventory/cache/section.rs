@@ -7,6 +7,7 @@ use std::sync::{Arc, OnceLock, Weak};
 
 use super::index::{PodIndex, PodRange};
 use super::store::ByNamespace;
+use crate::base::object::Object;
 use crate::chaos::NetworkPolicy;
 use crate::model::inventory::data::index::DataIndex;
 use crate::model::inventory::objects::owners::OwnerFacts;
@@ -105,6 +106,8 @@ pub(crate) struct Contents {
     pub(in crate::model::inventory) network_policies: BTreeMap<String, Vec<NetworkPolicy>>,
     pub(in crate::model::inventory) owners: OwnerFacts,
     pub(in crate::model::inventory) definitions: BTreeMap<GroupId, Definition>,
+    /// The stores and schedules of operators that are objects of their own.
+    pub(in crate::model::inventory) backup_settings: Vec<Arc<Object>>,
     pub(crate) data: DataIndex,
     /// The groups that may be a part of a database's dependency.
     pub(in crate::model::inventory) supporting: OnceLock<BTreeSet<GroupId>>,

@@ -73,6 +73,7 @@ const VOLUME: Paths = &[
 ];
 
 const CLAIM: Paths = &[
+    "metadata/labels",
     "metadata/ownerReferences",
     "spec/resources/requests/storage",
     "status/capacity/storage",

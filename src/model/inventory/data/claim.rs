@@ -21,7 +21,7 @@ pub(super) fn is_auxiliary_claim(claim: &str, group: &Group) -> bool {
     has_auxiliary_part(&claim.replace(group.name.as_str(), ""))
 }
 
-fn has_auxiliary_part(name: &str) -> bool {
+pub(super) fn has_auxiliary_part(name: &str) -> bool {
     name.split(['-', '.']).any(|part| AUXILIARY.contains(&part.trim_end_matches('s')))
 }
 

@@ -9,6 +9,7 @@ use super::volume::{ClaimOrigin, ClaimState, DataVolume};
 use crate::base::object::group_version;
 use crate::model::inventory::cache::kinds::{CRON_JOB, RESTORE_TEST, STATEFUL_SET};
 use crate::model::inventory::cache::world::World;
+use crate::model::inventory::database::stopped;
 use crate::model::inventory::database::workload_role::is_auxiliary;
 use crate::model::inventory::objects::claims::{StoredClaim, mounted_claims};
 use crate::model::inventory::objects::lenient;
@@ -253,6 +254,8 @@ impl<'a> NamespaceData<'a> {
         let known: BTreeSet<SharedStr> = volumes.map(|volume| volume.claim.clone()).collect();
         let named_by_workloads = self.claims_in_pod_templates();
         let dumps = self.claims_with_dumps();
+        let mut without_members: Vec<GroupId> = self.databases.keys().copied().collect();
+        without_members.retain(|id| self.inventory.group(*id).members.is_empty());
         let stored = world.store.claims.get(self.namespace).into_iter().flatten();
         for (name, claim) in stored.filter(|(name, _)| !known.contains(*name)) {
             let by_owner =
@@ -261,7 +264,12 @@ impl<'a> NamespaceData<'a> {
             let repository_of =
                 self.by_repository(name).or_else(|| dumps.get(name.as_str()).copied());
             let by_mount = || named_by_workloads.get(name).copied();
-            let Some(id) = by_template.or_else(by_owner).or(repository_of).or_else(by_mount) else {
+            let by_labels = || {
+                let owns = |id: &GroupId| stopped::owns(world, self.inventory.group(*id), claim);
+                without_members.iter().copied().find(owns)
+            };
+            let found = by_template.or_else(by_owner).or(repository_of).or_else(by_mount);
+            let Some(id) = found.or_else(by_labels) else {
                 continue;
             };
             let is_repository = repository_of == Some(id)

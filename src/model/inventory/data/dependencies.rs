@@ -1,5 +1,5 @@
-//! What a database needs besides its members: its proxies, its storage, and the operator that
-//! promotes a standby.
+//! What a database needs besides its members: its proxies, its storage, and the operator and plugin that
+//! promote a standby.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,7 +8,7 @@ use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::chaos::{Listing, PodQuery, Selection};
 use crate::model::inventory::cache::section::Section;
 use crate::model::inventory::{Group, GroupId, Inventory, NodeId, PodId, SelectionTime};
-use crate::operators::DatabaseOperator;
+use crate::operators::{BackupPlugin, DatabaseOperator};
 
 const NAME: &str = "app.kubernetes.io/name";
 const INSTANCE: &str = "app.kubernetes.io/instance";
@@ -23,6 +23,15 @@ pub(crate) enum DependencyRole {
     Storage,
     Proxy,
     Operator,
+    /// A program beside the operator, which that calls whenever it acts on the database.
+    Plugin,
+}
+
+impl DependencyRole {
+    /// Whether no standby is promoted without it.
+    pub(crate) fn enables_failover(self) -> bool {
+        matches!(self, Self::Operator | Self::Plugin)
+    }
 }
 
 /// Something that works as long as enough of its parts are intact.
@@ -109,6 +118,7 @@ impl Dependencies {
         let mut found = Self::default();
         let mut storage = Storage::new(inventory);
         let mut operators = BTreeMap::new();
+        let mut plugins = BTreeMap::new();
         for (id, group) in inventory.groups().filter(|(_, group)| group.database.is_some()) {
             let has_proxies = found.add_proxies(id, inventory);
             storage.add(id, &mut found);
@@ -120,6 +130,12 @@ impl Dependencies {
                     .entry(labels.to_string())
                     .or_insert_with(|| operator_pods(labels, inventory));
                 found.add_operator(id, pods, inventory);
+                if let Some(plugin) = plugin_of(id, inventory) {
+                    let pods = plugins
+                        .entry(plugin.name)
+                        .or_insert_with(|| plugin_pods(plugin, inventory));
+                    found.add_plugin(id, pods, inventory);
+                }
             }
         }
         for (index, dependency) in found.all.iter().enumerate() {
@@ -183,6 +199,16 @@ impl Dependencies {
             Some(Dependency::of_pods(DependencyRole::Operator, name, pods, REMEDY))
         });
     }
+
+    fn add_plugin(&mut self, id: GroupId, pods: &[PodId], inventory: &Inventory) {
+        const REMEDY: &str =
+            "keep the plugin off the nodes of databases, with a node selector or an anti-affinity";
+        let Some(first) = pods.first() else { return };
+        let name = format!("the plugin {}", inventory.group(inventory.pod(*first).group));
+        self.link(id, None, name.clone(), || {
+            Some(Dependency::of_pods(DependencyRole::Plugin, name, pods, REMEDY))
+        });
+    }
 }
 
 /// Returns the labels of the operator without which a database does not fail over.
@@ -206,6 +232,24 @@ fn operator_pods(labels: LabelSelector, inventory: &Inventory) -> Vec<PodId> {
     pods
 }
 
+/// Returns the plugin that the resource of a database names.
+fn plugin_of(id: GroupId, inventory: &Inventory) -> Option<&'static BackupPlugin> {
+    let plugin = DatabaseOperator::of_database(inventory.group(id))?.backup_plugin.as_ref()?;
+    (plugin.store_of)(inventory.definition(id)?.resource.as_ref()?)?;
+    Some(plugin)
+}
+
+/// Returns the labels that the pods of a plugin have in its chart, and in its manifest.
+fn plugin_labels(plugin: &BackupPlugin) -> [Requirement; 2] {
+    [Requirement::equals(NAME, plugin.chart), Requirement::equals("app", plugin.service)]
+}
+
+fn plugin_pods(plugin: &BackupPlugin, inventory: &Inventory) -> Vec<PodId> {
+    let with_label = |label| operator_pods(LabelSelector { requirements: vec![label] }, inventory);
+    let mut found = plugin_labels(plugin).into_iter().map(with_label);
+    found.find(|pods| !pods.is_empty()).unwrap_or_default()
+}
+
 pub(crate) fn one_of(key: &str, values: &[&str]) -> Requirement {
     let values = values.iter().map(|value| (*value).to_owned()).collect();
     Requirement { key: key.to_owned(), operator: Operator::In, values }
@@ -222,9 +266,11 @@ impl Inventory {
             self.resources.profiles.iter().chain(crate::model::inventory::shipped_profiles());
         let operators: Vec<&LabelSelector> =
             profiles.filter_map(|profile| profile.failover_by.as_ref()).collect();
+        let plugins: Vec<Requirement> = BackupPlugin::all().flat_map(plugin_labels).collect();
         let shared = section.pods.iter().filter(|pod| {
             let name = pod.label(NAME);
             serves_volumes(pod, self)
+                || plugins.iter().any(|label| label.matches(&pod.labels))
                 || operators.iter().any(|labels| labels.matches(&pod.labels))
                 || DatabaseOperator::all().any(|operator| operator.app_names.contains(&name))
         });

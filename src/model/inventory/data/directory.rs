@@ -1,9 +1,10 @@
-//! Finds a data directory that is beside a pod's volumes, for the official images of the common engines.
+//! Finds a data directory that is beside a pod's volumes, for the official images and Bitnami's of the common engines.
 
 use std::path::Path;
 
 use serde_json::{Value, json};
 
+use crate::model::inventory::basename;
 use crate::model::inventory::objects::lenient::{is_set, list, text};
 
 /// Name of the volume by which a trimmed pod, which has no mounts, remembers such a directory.
@@ -24,7 +25,13 @@ pub(in crate::model::inventory) fn unmounted(pod: &Value) -> Option<&str> {
     }
     // A client or an exporter may use the same image in a later container.
     let server = list(pod, "/spec/containers").first()?;
-    let (directory, image_volume) = data_directory(server)?;
+    let (directory, image_volume) = data_directory(server).or_else(|| {
+        // An arbiter runs the same image, and has no volume to misplace.
+        let is_claim = |mount: &Value| super::layout::claim_of(pod, text(mount, "/name")).is_some();
+        let has_claim = list(server, "/volumeMounts").iter().any(is_claim);
+        // Bitnami's images declare no volume that could hide a mount.
+        Some((bitnami_directory(server).filter(|_| has_claim)?, "/"))
+    })?;
     let is_lasting = |mount: &&Value| {
         !volumes.iter().any(|volume| volume["name"] == mount["name"] && is_set(volume, "/emptyDir"))
     };
@@ -78,4 +85,29 @@ fn data_directory(container: &Value) -> Option<(&str, &'static str)> {
             None => image_volume,
         };
     Some((directory, image_volume))
+}
+
+/// Returns the directory in which an image of Bitnami keeps the data, unless something that was not read can move it.
+pub(super) fn bitnami_directory(container: &Value) -> Option<&'static str> {
+    let image = text(container, "/image");
+    let may_move = |variable: &Value| {
+        let name = text(variable, "/name");
+        name == "PGDATA"
+            || name.ends_with("_DIR")
+            || name.ends_with("_EXTRA_FLAGS") && variable["value"] != ""
+    };
+    let mut mounts = list(container, "/volumeMounts").iter().map(|mount| text(mount, "/mountPath"));
+    if !image.split('/').any(|part| part.starts_with("bitnami"))
+        || list(container, "/env").iter().any(may_move)
+        || mounts.any(|path| matches!(path.rsplit_once('.'), Some((_, "conf" | "cnf"))))
+    {
+        return None;
+    }
+    match basename(image) {
+        "mariadb" | "mariadb-galera" => Some("/bitnami/mariadb/data"),
+        "mongodb" => Some("/bitnami/mongodb/data/db"),
+        "mysql" => Some("/bitnami/mysql/data"),
+        "postgresql" | "postgresql-repmgr" => Some("/bitnami/postgresql/data"),
+        _ => None,
+    }
 }

@@ -8,10 +8,12 @@ use crate::model::inventory::ContainerPort;
 use crate::model::inventory::cache::intern::{Interner, SharedStr};
 use crate::model::inventory::manifests::declared::other_store_of_image;
 use crate::model::inventory::objects::lenient::{list, text};
+use crate::model::inventory::objects::template::network_liveness;
 
 /// Summary of a container. Arguments and environment variables may be long or secret, so only the
 /// conclusions drawn from them are stored.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent facts about a container")]
 pub(in crate::model::inventory) struct ContainerSummary {
     /// Container name.
     pub(crate) name: SharedStr,
@@ -26,6 +28,10 @@ pub(in crate::model::inventory) struct ContainerSummary {
     /// Whether it starts the server of its image, although it declares no port.
     starts_server: bool,
     pub(super) search_node: Option<SearchNode>,
+    /// The name of a variable that only the server of one engine has.
+    pub(super) data_variable: Option<SharedStr>,
+    /// Whether its preStop hook takes the member out of its cluster.
+    pub(in crate::model::inventory) leaves_when_stopped: bool,
 }
 
 /// A trimmed container has no command either, so that alone shows nothing.
@@ -48,6 +54,19 @@ fn starts_server(container: &Value) -> bool {
     program.map_or(is_set_up, is_server)
 }
 
+fn leaves_when_stopped(container: &Value) -> bool {
+    // Bitnami's etcd has the last one.
+    const WORDS: [&str; 4] = ["decommission", "leave", "member remove", "etcd/prestop.sh"];
+    let mut command =
+        list(container, "/lifecycle/preStop/exec/command").iter().filter_map(Value::as_str);
+    command.any(|part| WORDS.iter().any(|word| part.contains(word)))
+}
+
+fn data_variable(container: &Value) -> Option<&str> {
+    let mut names = list(container, "/env").iter().map(|variable| text(variable, "/name"));
+    names.find(|name| engine::by_variable(name).is_some())
+}
+
 impl ContainerSummary {
     pub(crate) fn read(container: &Value, interner: &mut Interner) -> Self {
         let ports = list(container, "/ports").iter();
@@ -60,6 +79,8 @@ impl ContainerSummary {
             sentinel: false,
             starts_server: starts_server(container),
             search_node: SearchNode::read(container),
+            leaves_when_stopped: leaves_when_stopped(container),
+            data_variable: data_variable(container).map(|name| interner.string(name)),
         };
         summary.sentinel = sentinel::is_sentinel_container(&summary, container);
         summary
@@ -87,12 +108,24 @@ impl ContainerSummary {
         let is_read = |variable: &&Value| {
             is_dedicated_env_var(variable) || SETTINGS.contains(&text(variable, "/name"))
         };
-        let env_vars: Value = env_vars.filter(is_read).cloned().collect();
+        let only_named = data_variable(container).map(|name| json!({"name": name}));
+        let env_vars: Value = env_vars.filter(is_read).cloned().chain(only_named).collect();
         let sentinel_args: Value = sentinel::start_arguments(container).collect();
         for (key, values) in [("env", env_vars), ("command", sentinel_args)] {
             if values.get(0).is_some() {
                 trimmed.insert(key.to_owned(), values);
             }
+        }
+        if let Some(seconds) = network_liveness(container) {
+            // The address of a probe may have credentials, and only its patience matters.
+            let probe = json!({"tcpSocket": {}, "periodSeconds": seconds, "failureThreshold": 1});
+            trimmed.insert("livenessProbe".to_owned(), probe);
+        }
+        if leaves_when_stopped(container) {
+            trimmed.insert(
+                "lifecycle".to_owned(),
+                json!({"preStop": {"exec": {"command": ["leave"]}}}),
+            );
         }
         if starts_server(container) {
             trimmed.insert("args".to_owned(), json!(["--"]));

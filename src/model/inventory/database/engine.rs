@@ -168,6 +168,59 @@ pub(crate) fn default_ports(engine: &str) -> Option<(u32, Vec<u32>)> {
     Some((client, peers.filter_map(number).collect()))
 }
 
+/// Returns the engine whose server alone has an environment variable of this name.
+pub(super) fn by_variable(name: &str) -> Option<&'static str> {
+    static ALL: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
+        entries().filter_map(|(engine, it)| Some((it["dataVariable"].as_str()?, engine))).collect()
+    });
+    ALL.get(name).copied()
+}
+
+/// What an engine survives when its members or its version change.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct EngineFacts<'e>(pub(crate) &'e str);
+
+impl EngineFacts<'_> {
+    fn has(self, fact: &str) -> bool {
+        inherited(self.0, fact).is_some_and(|value| value == true)
+    }
+
+    /// Says how to take `{pod}` out of the membership, if it stays a member without its pod.
+    pub(crate) fn member_removal(self) -> Option<&'static str> {
+        inherited(self.0, "removeMember")?.as_str()
+    }
+
+    pub(crate) fn lists_members(self) -> bool {
+        self.has("listsMembers")
+    }
+
+    pub(crate) fn leaves_quorum(self) -> bool {
+        self.has("leavesQuorum")
+    }
+
+    pub(crate) fn has_major_versions(self) -> bool {
+        self.has("majorVersions")
+    }
+
+    pub(crate) fn has_two_part_majors(self) -> bool {
+        self.has("twoPartMajors")
+    }
+
+    pub(crate) fn refuses_downgrades(self) -> bool {
+        self.has("noDowngrade")
+    }
+
+    /// Returns the name of the engine that it is a variant of, such as `mariadb` for `mariadb-galera`.
+    pub(crate) fn base_name(self) -> &'static str {
+        let ancestors = entries().map(|(name, _)| name).filter(|name| self.0.starts_with(name));
+        match ancestors.min_by_key(|name| name.len()).unwrap_or_default() {
+            // Percona's images for other engines are listed with those.
+            "percona" => "mysql",
+            name => name,
+        }
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -4,7 +4,7 @@ use super::role::{ROLE_LABEL, is_primary_label};
 use crate::model::inventory::profile::{
     Expression, Profile, ProfileFacts, QuorumCount, QuorumRule,
 };
-use crate::model::inventory::{Database, Group, Inventory, PodId, Quorum, Writer, to_u32};
+use crate::model::inventory::{Database, Group, Inventory, Writer};
 use crate::operators::{BackupTool, DatabaseOperator};
 
 /// The source of each fact about a database, as a phrase.
@@ -69,33 +69,6 @@ impl Inventory {
                 "no label marks a healthy primary; set {ROLE_LABEL}, or write a DatabaseProfile"
             ),
         }
-    }
-
-    /// Returns how many healthy members other than the primary a database can lose now and keep
-    /// its quorums, whichever they are.
-    pub(crate) fn spare_members(&self, group: &Group, database: &Database) -> u32 {
-        let primaries: &[PodId] = match (&database.writer, database.quorum) {
-            (Writer::Known(primaries), _) => primaries,
-            (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => &[],
-            (Writer::Any { .. } | Writer::Untold { .. }, _) => return 0,
-        };
-        let counts = |members: &[PodId]| {
-            let healthy = members.iter().filter(|id| self.pod(**id).healthy);
-            let others = healthy.clone().filter(|id| !primaries.contains(id));
-            (to_u32(healthy.count()), to_u32(others.count()))
-        };
-        // A quorum that survives the loss of all of its other members sets no limit.
-        let limit = |(members, votes, quorum): (&[PodId], u32, Quorum)| {
-            let (_, others) = counts(members);
-            let spare = votes.checked_sub(quorum.needs());
-            spare.map_or(Some(0), |spare| (spare < others).then_some(spare))
-        };
-        let sets = database.voter_sets().iter();
-        let sets = sets
-            .map(|set| (set.members.as_slice(), set.votes(|id| self.pod(id).healthy), set.quorum));
-        let (healthy, others) = counts(&group.members);
-        let all = sets.chain([(group.members.as_slice(), healthy, database.quorum)]);
-        all.filter_map(limit).fold(others, u32::min)
     }
 }
 

@@ -22,6 +22,7 @@ pub(super) mod pod_set;
 mod sentinel;
 mod search_cluster;
 pub(super) mod release;
+pub(super) mod stopped;
 
 mod explain;
 
@@ -41,8 +42,8 @@ use crate::model::inventory::backups::restore_job;
 use crate::operators::DatabaseOperator;
 pub(super) use container_summary::ContainerSummary;
 pub use engine::engines;
+pub(crate) use engine::{EngineFacts, basename, by_image, chart_engine, default_ports};
 pub(super) use engine::{SENTINEL, by_name, engine_assumptions};
-pub(crate) use engine::{basename, by_image, chart_engine, default_ports};
 pub(crate) use evidence::Evidence;
 pub(crate) use explain::Sources;
 pub(crate) use family::Family;
@@ -88,6 +89,7 @@ pub(super) fn groups(world: &World<'_>, pods: &[Pod]) -> Vec<Group> {
         *claimed |= DatabaseOperator::all().any(|operator| (operator.pods.is_auxiliary)(pod));
     }
     groups.extend(plain::groups(world, pods, &claimed));
+    groups.extend(stopped::groups(world, &groups));
     groups
 }
 

@@ -202,7 +202,7 @@ fn engine_from_labels(set: &PodSet<'_>) -> Option<(&'static str, String)> {
     names.or_else(|| CHART_LABELS.iter().find_map(|key| found(key, engine::by_chart)))
 }
 
-/// Guesses the engine from an image, or failing that from a port.
+/// Guesses the engine from an image, or failing that from a port or a variable.
 fn guess_engine(set: &PodSet<'_>) -> Option<(&'static str, String)> {
     let is_server =
         |it: &&ContainerSummary| !workload_role::is_auxiliary(&[engine::basename(&it.image)]);
@@ -216,7 +216,12 @@ fn guess_engine(set: &PodSet<'_>) -> Option<(&'static str, String)> {
     };
     let containers = || set.containers().iter().filter(is_server);
     let found = containers().find_map(by_image);
-    found.or_else(|| containers().find_map(by_port))
+    // A later container with the variable is a sidecar that reads the files.
+    let by_variable = || {
+        let name = set.containers().first().filter(is_server)?.data_variable.as_ref()?;
+        Some((engine::by_variable(name)?, format!("sets {name}")))
+    };
+    found.or_else(|| containers().find_map(by_port)).or_else(by_variable)
 }
 
 /// Whether the pods only coordinate other members and hold no data.

@@ -54,6 +54,8 @@ pub(crate) struct Replication {
     pub(crate) unverified: Vec<PodId>,
     /// Replicas that were still on an old timeline long after it. They count as down.
     pub(crate) stuck: Vec<PodId>,
+    /// Whether its operator finds no member with a server, although their pods may be Ready.
+    pub(crate) has_no_server: bool,
     /// The facts that link a database to its replica clusters and its source.
     pub(crate) topology: Option<Box<Topology>>,
 }

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::base::object::Object;
-use crate::model::inventory::cache::world::World;
+use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::owners::{OwnerFacts, owners};
 use crate::model::inventory::{Group, GroupId, Inventory, Origin, Owner, Pod};
-use crate::operators::DatabaseOperator;
+use crate::operators::{BackupPlugin, DatabaseOperator};
 
 /// Start of the annotations that accept a risk. The rest is the reason of the finding.
 pub(crate) const ACCEPT_RISK: &str = "firebreak.dev/accept-risk.";
@@ -44,6 +44,22 @@ pub(in crate::model::inventory) fn definitions(
         })
         .map(|(id, group)| (id, Definition::of(world, pods, group)))
         .collect()
+}
+
+pub(in crate::model::inventory) fn backup_settings(world: &World<'_>) -> Vec<Arc<Object>> {
+    let mut all = Vec::new();
+    for operator in DatabaseOperator::all() {
+        for kind in operator.backup_setting_kinds() {
+            let stored =
+                world.store.objects.get(kind.group()).and_then(|kinds| kinds.get(kind.name()));
+            // A kind that can schedule backups may also stand for a single one.
+            let is_setting = |object: &&Arc<Object>| {
+                BackupPlugin::is_store(kind.name()) || object.at(&["spec", "schedule"]).is_some()
+            };
+            all.extend(world.scope.entries(stored).filter(is_setting).cloned());
+        }
+    }
+    all
 }
 
 impl Definition {
@@ -106,5 +122,16 @@ impl Definition {
 impl Inventory {
     pub(crate) fn definition(&self, id: GroupId) -> Option<&Definition> {
         self.contents_of(id).definitions.get(&id)
+    }
+
+    /// Returns the stores and the schedules of backups in a namespace, whether or not a database uses them.
+    pub(crate) fn backup_settings_in<'i>(
+        &'i self,
+        name: &'i str,
+    ) -> impl Iterator<Item = &'i Arc<Object>> {
+        self.contents_in(name)
+            .backup_settings
+            .iter()
+            .filter(move |object| namespace(object) == name)
     }
 }

@@ -4,17 +4,18 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::lenient::{list, text};
+use super::lenient::{list, string_map, text};
 use crate::base::object::{Object, group_version};
 use crate::cel::functions::approximate_quantity;
 use crate::model::inventory::Owner;
-use crate::model::inventory::cache::intern::Interner;
+use crate::model::inventory::cache::intern::{Interner, Labels};
 
 /// A PersistentVolumeClaim.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::model::inventory) struct StoredClaim {
     /// All of its owners, not only its controller. It is garbage-collected when the last one is gone.
     pub(in crate::model::inventory) owners: Box<[Arc<Owner>]>,
+    pub(in crate::model::inventory) labels: Labels,
     pub(crate) bytes: Option<u64>,
     /// Whether it still waits for a volume.
     pub(crate) is_pending: bool,
@@ -38,6 +39,7 @@ impl StoredClaim {
         });
         Self {
             owners: owners.collect(),
+            labels: interner.labels(&string_map(claim, "/metadata/labels")),
             bytes: storage_bytes(&claim["status"]["capacity"])
                 .or_else(|| storage_bytes(&claim["spec"]["resources"]["requests"])),
             is_pending: claim["status"]["phase"] == "Pending",

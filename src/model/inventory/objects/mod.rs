@@ -8,6 +8,7 @@ pub(super) mod claims;
 pub(super) mod scheduling;
 pub(super) mod pod;
 pub(super) mod node;
+pub(super) mod restart;
 pub(super) mod namespace;
 pub(super) mod service;
 pub(super) mod budget;

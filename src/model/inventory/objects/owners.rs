@@ -45,7 +45,15 @@ impl OwnerFacts {
                     .flat_map(|pod| owners(world, pod))
                     .filter(|owner| is_custom_group(&owner.api_group))
                     .map(|owner| (owner.api_group.clone(), owner.kind.clone()));
-                facts.controllers.insert(id, kinds.collect());
+                let mut kinds: BTreeSet<_> = kinds.collect();
+                // A stopped database has no member that would lead to its resource.
+                if group.members.is_empty()
+                    && is_custom_group(&group.api_group)
+                    && DatabaseOperator::of(&group.api_group).is_none()
+                {
+                    kinds.insert((group.api_group.clone(), group.kind.clone()));
+                }
+                facts.controllers.insert(id, kinds);
             } else if group.kind == "StatefulSet"
                 && members.clone().any(|pod| has_claims(world, pod) && is_undeclared(world, pod))
             {

@@ -59,7 +59,7 @@ impl Amounts {
 
 /// A required node affinity. One of its terms must match, unless it has none.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-struct NodeAffinity(Vec<Option<LabelSelector>>);
+pub(super) struct NodeAffinity(Vec<Option<LabelSelector>>);
 
 impl NodeAffinity {
     /// A term that cannot be evaluated, such as one with `Gt`, matches no node.
@@ -79,7 +79,7 @@ impl NodeAffinity {
 }
 
 /// The key, value and effect of a taint or a toleration. In a toleration, `None` matches any.
-type TaintFields = [Option<String>; 3];
+pub(super) type TaintFields = [Option<String>; 3];
 
 /// What a pod requires of its node.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -87,9 +87,9 @@ pub(crate) struct PodNeeds {
     pub(crate) requests: Amounts,
     /// The topology keys of its required pod affinities.
     pub(crate) affinity_keys: Vec<String>,
-    node_selector: LabelSelector,
-    node_affinity: NodeAffinity,
-    tolerations: Vec<TaintFields>,
+    pub(super) node_selector: LabelSelector,
+    pub(super) node_affinity: NodeAffinity,
+    pub(super) tolerations: Vec<TaintFields>,
 }
 
 impl PodNeeds {
@@ -111,11 +111,11 @@ impl PodNeeds {
         }
     }
 
-    fn selects(&self, node: &impl Labelled) -> bool {
+    pub(super) fn selects(&self, node: &impl Labelled) -> bool {
         self.node_selector.matches(node) && self.node_affinity.matches(node)
     }
 
-    fn tolerates(&self, taint: &TaintFields) -> bool {
+    pub(super) fn tolerates(&self, taint: &TaintFields) -> bool {
         self.tolerations.iter().any(|toleration| {
             toleration.iter().zip(taint).all(|(own, other)| own.is_none() || own == other)
         })
@@ -124,7 +124,11 @@ impl PodNeeds {
 
 /// Returns what a pod requests: its containers and sidecars together, or its largest init container.
 fn requests(spec: &Value) -> Amounts {
-    let of = |part: &Value| Amounts::read(&part["resources"]["requests"], Amounts::default());
+    // The API server copies a limit to a request that is not set.
+    let of = |part: &Value| {
+        let limits = Amounts::read(&part["resources"]["limits"], Amounts::default());
+        Amounts::read(&part["resources"]["requests"], limits)
+    };
     let (sidecars, init): (Vec<&Value>, Vec<&Value>) = list(spec, "/initContainers")
         .iter()
         .partition(|container| container["restartPolicy"] == "Always");
@@ -143,9 +147,9 @@ fn read_toleration(toleration: &Value) -> TaintFields {
 /// What a node offers to pods.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::model::inventory) struct NodeOffer {
-    is_cordoned: bool,
+    pub(super) is_cordoned: bool,
     /// The taints that keep pods away.
-    taints: Vec<TaintFields>,
+    pub(super) taints: Vec<TaintFields>,
     allocatable: Amounts,
 }
 
@@ -289,11 +293,7 @@ impl Volumes {
 }
 
 impl Inventory {
-    pub(in crate::model::inventory) fn bound_volume(
-        &self,
-        namespace: &str,
-        claim: &str,
-    ) -> Option<&Volume> {
+    pub(crate) fn bound_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
         let volumes = &self.resources.volumes.bound;
         volumes.get(&(namespace.into(), claim.into())).map(Arc::as_ref)
     }
@@ -327,9 +327,9 @@ impl Node {
 }
 
 /// The labels of a node, or those that a new node of the same pool and zone would have.
-struct NodeLabels<'n> {
-    node: &'n Node,
-    is_new: bool,
+pub(super) struct NodeLabels<'n> {
+    pub(super) node: &'n Node,
+    pub(super) is_new: bool,
 }
 
 impl Labelled for NodeLabels<'_> {
@@ -341,7 +341,7 @@ impl Labelled for NodeLabels<'_> {
 }
 
 impl Inventory {
-    fn offer(&self, node: NodeId) -> Option<&NodeOffer> {
+    pub(super) fn offer(&self, node: NodeId) -> Option<&NodeOffer> {
         self.resources.offers.get(&self.node(node).name).map(Arc::as_ref)
     }
 

@@ -33,6 +33,8 @@ pub struct SharedPodSpec {
     pub(crate) unmounted_data: Option<SharedStr>,
     /// Whether the startup probe of a native sidecar runs a command.
     pub(crate) has_sidecar_with_startup_command: bool,
+    /// The seconds without a network after which a liveness probe restarts one of its containers.
+    pub(crate) network_liveness: Option<u32>,
     pub(crate) root: RootFileSystem,
     pub(crate) spread: Vec<SpreadRule>,
     pub(crate) needs: PodNeeds,
@@ -80,6 +82,11 @@ impl SharedPodSpec {
         server.or(self.programs.first()).map(|server| (server.name.as_str(), server.image.as_str()))
     }
 
+    /// Whether a member takes itself out of its cluster when its pod is stopped.
+    pub(crate) fn leaves_when_stopped(&self) -> bool {
+        self.programs.iter().any(|program| program.leaves_when_stopped)
+    }
+
     /// Reads the spec of a pod or pod template, applying API defaults.
     pub(crate) fn read(value: &Value, interner: &mut Interner) -> Self {
         let containers = list(value, "/spec/containers");
@@ -104,6 +111,7 @@ impl SharedPodSpec {
             has_data_in_empty_dir: has_data_in_empty_dir(value),
             unmounted_data: directory::unmounted(value).map(SharedStr::from),
             has_sidecar_with_startup_command: has_sidecar_with_startup_command(value),
+            network_liveness: containers.iter().filter_map(network_liveness).min(),
             root: RootFileSystem::read(containers),
             spread: SpreadRule::from_pod(value),
             needs: PodNeeds::read(value),
@@ -127,6 +135,18 @@ pub(in crate::model::inventory) fn has_data_in_empty_dir(pod: &Value) -> bool {
     };
     volumes.iter().any(is_data)
         && volumes.iter().all(|volume| volume["persistentVolumeClaim"].is_null())
+}
+
+/// Returns the seconds after which a container is restarted, if its liveness probe cannot reach it.
+pub(in crate::model::inventory) fn network_liveness(container: &Value) -> Option<u32> {
+    const DEFAULT_PERIOD: u32 = 10;
+    const DEFAULT_THRESHOLD: u32 = 3;
+    let probe = container.get("livenessProbe")?;
+    if ["httpGet", "tcpSocket", "grpc"].iter().all(|handler| probe[handler].is_null()) {
+        return None;
+    }
+    let period = count(probe, "/periodSeconds").unwrap_or(DEFAULT_PERIOD);
+    Some(period.saturating_mul(count(probe, "/failureThreshold").unwrap_or(DEFAULT_THRESHOLD)))
 }
 
 /// Whether a container or a pod spec has a memory limit. Kubernetes reads 0 as none.

@@ -42,7 +42,7 @@ class Database:
             self._sigkill(layout.sealed)
             self._wait("jsonpath={.metadata.labels.vault-sealed}=true", layout.sealed)
             self._wait("jsonpath={.status.containerStatuses[0].restartCount}=1", layout.sealed)
-        self._wait("condition=Ready", *layout.members())
+        self._wait("condition=Ready", "--selector=e2e=member")
 
     def delete(self) -> None:
         self._node.save_logs()
@@ -85,6 +85,9 @@ class Database:
     def longest_gap(self, since: float) -> float:
         """Returns the longest time between two acknowledged writes, in seconds."""
         return max(later - earlier for earlier, later in pairwise(self._acknowledged()) if later > since)
+
+    def acknowledged_rows(self) -> set[int]:
+        return {write.row for write in client.parse(self._kubectl("logs", "client")) if write.acknowledged}
 
     def _acknowledged(self) -> list[float]:
         return [write.time for write in client.parse(self._kubectl("logs", "client")) if write.acknowledged]

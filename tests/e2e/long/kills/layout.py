@@ -74,8 +74,11 @@ class Layout:
                 "volumeClaimTemplates": [{"metadata": {"name": template}, "spec": claim} for template in self.claims],
             }
             objects.append(manifest("apps/v1", "StatefulSet", name, spec, labels=labels, ownerReferences=owners))
-        client = self._pod("client", "python3", "/pods/clients.py", "write") | {"restartPolicy": "Never"}
-        return [*objects, manifest("v1", "Pod", "client", client)]
+        return [*objects, self.client()]
+
+    def client(self) -> Object:
+        pod = self._pod("client", "python3", "/pods/clients.py", "write")
+        return manifest("v1", "Pod", "client", pod | {"restartPolicy": "Never"})
 
     def _member(self) -> Object:
         pod = self._pod(self.system, "bash", "/pods/member")
@@ -87,12 +90,12 @@ class Layout:
         return pod
 
     def _pod(self, name: str, *command: str) -> Object:
-        environment = self.environment | {
+        environment = {
             "SYSTEM": self.system,
             "NAMESPACE": self.name,
             "DOMAIN": f"members.{self.name}.svc.cluster.local",
             "MEMBERS": " ".join(self.members()),
-        }
+        } | self.environment
         volumes = {"pods": {"configMap": {"name": "pods"}}, "shared": {"hostPath": {"path": "/shared"}}}
         container = {
             "name": name,

@@ -66,7 +66,13 @@ fn review_and_test_output_matches_golden_files_and_parses() {
         let text = dir.run(command);
         for (format, suffix) in FORMATS {
             let ended = run_with_format(&dir, command, format);
-            assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""), "{format}");
+            assert_eq!(ended.code, Some(1), "{format}");
+            // Without an edition, the weakened limit is no finding. Its warning must stay out of the document.
+            let warnings = ended
+                .err
+                .lines()
+                .filter(|line| line.contains("it changes limits.maxPods from 2 to 6"));
+            assert_eq!(ended.err.lines().count(), warnings.count(), "{format}: {}", ended.err);
             assert_eq!(ended.code, text.code);
             assert_golden(&format!("{}.{suffix}", command[0]), &ended.out);
             assert_parses(format, &ended);

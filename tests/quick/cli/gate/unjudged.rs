@@ -15,7 +15,7 @@ fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
         &json!({"action": "pod-failure", "duration": "1m", "mode": "one", "selector": {"namespaces": ["other"]}}),
     );
     let misspelled = merged(kill(&json!({})), &json!({"apiVersion": "choas-mesh.org/v1alpha1"}));
-    let spec = json!({"hypothesis": "It recovers.", "database": {"name": "sales"}, "native": {"podDelete": {}}});
+    let spec = json!({"hypothesis": "It recovers.", "database": {"kind": "Cluster", "name": "sales"}, "native": {"podDelete": {}}});
     let without_target =
         object("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec}));
     let repository = repository();

@@ -145,7 +145,14 @@ fn scale_to_zero_is_denied_if_it_deletes_the_claims() {
         &scale(&world, json!({})),
         "statefulset.apps/db firebreak.dev/confirm-deletion=db",
     );
-    assert_allowed(&scale(&world, json!({"replicas": 1})));
+    // A copy of the data stays. The quorum does not, which this policy only warns of.
+    let reasons: Vec<_> = scale(&world, json!({"replicas": 1}))
+        .violations
+        .iter()
+        .map(|own| (own.reason_name().to_owned(), own.enforcement))
+        .collect();
+    assert_eq!(reasons, [("QuorumLost".to_owned(), firebreak::policy::Enforcement::Warn)]);
+    assert_allowed(&scale(&world, json!({"replicas": 2})));
     assert_allowed(&scale(&plain("etcd", 3, &json!({})), json!({})));
     for spec in [json!({"replicas": 0}), json!({"ordinals": {"start": 3}})] {
         assert_denied(&world.update("StatefulSet", "db", &json!({"spec": spec})), "all data");

@@ -7,6 +7,7 @@ clients.py describe  prints as JSON the members whose loss hurts most, and the s
 import base64
 import itertools
 import json
+import logging
 import os
 import socket
 import subprocess
@@ -22,6 +23,7 @@ from urllib.request import Request, urlopen
 import psycopg2
 import pymongo  # type: ignore[import-not-found]
 import pymysql
+from kazoo.client import KazooClient  # type: ignore[import-not-found]
 
 HOSTS = [f"{member}.{os.environ['DOMAIN']}" for member in os.environ["MEMBERS"].split()]
 TIMEOUT = 3
@@ -73,6 +75,22 @@ class Etcd(System):
     def critical(self) -> list[str]:
         statuses = {host: http(f"{host}:2379/v3/maintenance/status", {}) for host in HOSTS}
         return [host for host, status in statuses.items() if status["leader"] == status["header"]["member_id"]]
+
+
+class Zookeeper(System):
+    def set_up(self) -> None:
+        until(lambda: all(self.create(host, 0) for host in HOSTS))
+
+    def write(self, host: str, row: int) -> None:
+        self.create(host, row)
+
+    def create(self, host: str, row: int) -> Any:
+        with closing(KazooClient(f"{host}:2181")) as client:
+            client.start(TIMEOUT)
+            try:
+                return client.create_async(f"/row-{row}-", sequence=True).get(timeout=TIMEOUT)
+            finally:
+                client.stop()
 
 
 class Vault(System):
@@ -196,6 +214,12 @@ class Patroni(System):
             return [row[0] for row in cursor] if cursor.description else []
 
 
+class Postgres(Patroni):
+    def set_up(self) -> None:
+        until(lambda: self.query(HOSTS[0], "SELECT 1"))
+        self.query(HOSTS[0], "CREATE TABLE writes (id bigint PRIMARY KEY)")
+
+
 def write_forever(system: System) -> None:
     """Writes to one member until that fails, and then to the next."""
     hosts = itertools.cycle(HOSTS)
@@ -211,6 +235,8 @@ def write_forever(system: System) -> None:
 
 
 def main(command: str) -> None:
+    # The log of the pod is the record of the writes.
+    logging.disable()
     system: System = globals()[os.environ["SYSTEM"].capitalize()]()
     if command == "describe":
         print(json.dumps({"critical": [host.split(".")[0] for host in system.critical()], "status": system.status()}))

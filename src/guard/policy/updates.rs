@@ -1,0 +1,50 @@
+//! `spec.updates` of a policy.
+
+use super::read::read_added;
+use super::{Enforcement, PolicySet};
+use crate::api::common::added::{Strictness, UPDATES, UpdatesSpec};
+use crate::base::object::{Object, Unreadable};
+use crate::model::inventory::{Group, Inventory};
+
+/// The limit that its violations name.
+pub(crate) const UPDATES_LIMIT: &str = "updates";
+
+pub(super) fn compile(object: &Object, errors: &mut Vec<Unreadable>) -> Strictness {
+    let UpdatesSpec { when_harmful } = read_added(object, UPDATES, errors);
+    let conditions = object.spec().get("matchConditions");
+    if when_harmful == Some(Strictness::Deny) && conditions.items().is_ok_and(|all| !all.is_empty())
+    {
+        let accepted = "no match conditions in a policy that denies harmful updates, because they describe chaos";
+        errors.push(conditions.unreadable(accepted));
+    }
+    when_harmful.unwrap_or_default()
+}
+
+impl PolicySet {
+    pub(crate) fn denies_harmful_updates(&self) -> bool {
+        let mut policies = self.policies().iter();
+        policies.any(|policy| {
+            policy.harmful_updates == Strictness::Deny && policy.enforcement == Enforcement::Deny
+        })
+    }
+
+    /// Returns the name of each policy that protects a database, with the action that it takes on a harmful update.
+    pub(crate) fn update_rules<'p>(
+        &'p self,
+        group: &'p Group,
+        inventory: &'p Inventory,
+    ) -> impl Iterator<Item = (&'p str, Enforcement)> {
+        let protecting = self.policies().iter().filter(|policy| {
+            !policy.is_conditional() && policy.protects.covers(group, &[], inventory)
+        });
+        protecting.filter_map(|policy| {
+            let action = match (policy.harmful_updates, policy.enforcement) {
+                (Strictness::Deny, enforcement) => enforcement,
+                // In Audit mode, a violation says that the policy would deny.
+                (Strictness::Warn, Enforcement::Audit) => return None,
+                (Strictness::Warn, Enforcement::Warn | Enforcement::Deny) => Enforcement::Warn,
+            };
+            Some((policy.name.as_str(), action))
+        })
+    }
+}

@@ -1,0 +1,127 @@
+//! A request as the change of one object, and the databases that consist of that object.
+
+use crate::base::object::{Object, ObjectRef};
+use crate::base::request::{Operation, Request};
+use crate::guard::deletion;
+use crate::model::assessment::Assessment;
+use crate::model::inventory::{Group, GroupId, Inventory, Namespace, Owner, PodId};
+
+pub(super) struct Change<'a> {
+    pub(super) request: &'a Request,
+    pub(super) inventory: &'a Inventory,
+    /// The object that the user addressed, also through its Scale.
+    pub(super) subject: ObjectRef,
+    pub(super) old: Option<&'a Object>,
+    pub(super) new: Option<&'a Object>,
+}
+
+/// A database as it is before the request.
+#[derive(Clone, Copy)]
+pub(super) struct Affected<'a> {
+    pub(super) id: GroupId,
+    pub(super) database: Assessment<'a>,
+}
+
+impl<'a> Change<'a> {
+    /// Returns `None` for a request that cannot change how a database runs.
+    pub(super) fn of(request: &'a Request, inventory: &'a Inventory) -> Option<Self> {
+        let (old, new) = (request.old_object.as_ref(), request.object.as_ref());
+        let is_idle = match (old, new) {
+            (Some(old), Some(new)) => {
+                let has_same_annotations =
+                    || old.at(&["metadata", "annotations"]) == new.at(&["metadata", "annotations"]);
+                old.at(&["spec"]) == new.at(&["spec"]) && has_same_annotations()
+            }
+            // Most requests create pods.
+            (None, Some(new)) => new.is("", "Pod"),
+            (Some(_), None) => false,
+            (None, None) => true,
+        };
+        if is_idle
+            || old.is_some_and(Object::is_terminating)
+            || request.operation == Operation::Connect
+            || !["", "scale", "eviction"].contains(&request.subresource.as_str())
+        {
+            return None;
+        }
+        let mut subject = deletion::subject(request);
+        if subject.namespace.is_empty() && subject.kind != "Node" {
+            "default".clone_into(&mut subject.namespace);
+        }
+        let is_going =
+            inventory.namespace(&subject.namespace).is_some_and(Namespace::is_terminating);
+        (!is_going).then_some(Self { request, inventory, subject, old, new })
+    }
+
+    pub(super) fn is_scale(&self) -> bool {
+        self.request.subresource == "scale"
+    }
+
+    /// Whether its object runs pods from a template of its own.
+    pub(super) fn is_of_workload(&self) -> bool {
+        let has_template =
+            |object: &Object| object.at(&["spec", "template", "spec", "containers"]).is_some();
+        self.subject.group == "apps"
+            || self.subject.group != "batch" && self.old.is_some_and(has_template)
+    }
+
+    /// Returns both versions of an object that is updated as a whole.
+    pub(super) fn versions(&self) -> Option<(&'a Object, &'a Object)> {
+        self.old.zip(self.new).filter(|_| !self.is_scale())
+    }
+
+    pub(super) fn owner(&self) -> Owner {
+        let ObjectRef { group, kind, name, .. } = &self.subject;
+        Owner {
+            api_group: group.as_str().into(),
+            kind: kind.as_str().into(),
+            name: name.as_str().into(),
+        }
+    }
+
+    fn is_subject(&self, owner: &Owner) -> bool {
+        owner.name == self.subject.name
+            && owner.resource() == (self.subject.group.as_str(), self.subject.kind.as_str())
+    }
+
+    /// Returns the databases that the object is a workload or a resource of.
+    pub(super) fn databases(&self) -> Vec<Affected<'a>> {
+        let inventory = self.inventory;
+        let consists_of_subject = |id: GroupId, group: &Group| match inventory.data(id) {
+            Some(data) => data.owners.iter().any(|owner| self.is_subject(owner)),
+            None => group.workloads(inventory).any(|owner| self.is_subject(owner)),
+        };
+        let groups = inventory.groups_in(&self.subject.namespace);
+        groups
+            .filter(|(id, group)| group.database.is_some() && consists_of_subject(*id, group))
+            .filter_map(|(id, _)| Affected::of(id, inventory))
+            .collect()
+    }
+
+    /// Returns the members of a database that the object runs.
+    pub(super) fn members_of(&self, group: &Group) -> Vec<PodId> {
+        let is_own = |member: &PodId| {
+            self.inventory.pod(*member).owner.as_deref().is_some_and(|owner| self.is_subject(owner))
+        };
+        group.members.iter().copied().filter(is_own).collect()
+    }
+}
+
+impl<'a> Affected<'a> {
+    /// Returns `None` for a workload, the copy of a restore drill, and a database that is being deleted.
+    pub(super) fn of(id: GroupId, inventory: &'a Inventory) -> Option<Self> {
+        let group = inventory.group(id);
+        if deletion::is_scratch(group) || inventory.data(id).is_some_and(|data| data.is_terminating)
+        {
+            return None;
+        }
+        Some(Self { id, database: Assessment::lasting(inventory, group)? })
+    }
+
+    /// Whether it is meant to run, and no member does. Any change may then be the one that brings it back, and
+    /// nothing shows which of its settings last worked.
+    pub(super) fn is_down(self) -> bool {
+        let database = self.database;
+        !database.is_paused() && database.group.size > 0 && database.health().count_up() == 0
+    }
+}

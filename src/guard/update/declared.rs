@@ -1,0 +1,178 @@
+//! Compares the databases that two versions of a custom resource or a Helm release declare.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use super::harm::Harm;
+use super::version::{Upgrade, Version};
+use crate::base::object::Object;
+use crate::guard::policy::ReasonCode;
+use crate::model::assessment::is_cache;
+use crate::model::inventory::{Inventory, Origin, Quorum, RELEASE_KINDS, by_image};
+use crate::operators::{DatabaseOperator, values_at};
+
+/// A database that an object declares. What is `None` is unknown.
+#[derive(Debug, Clone, Default, PartialEq)]
+struct Holding {
+    engine: String,
+    has_volume: Option<bool>,
+    claims: BTreeSet<String>,
+    version: Option<Version>,
+    has_backups: Option<bool>,
+    size: Option<u32>,
+    needs_majority: bool,
+}
+
+impl Holding {
+    fn has_data(&self) -> bool {
+        self.has_volume != Some(false) && !is_cache(&self.engine)
+    }
+}
+
+pub(crate) fn is_release(object: &Object) -> bool {
+    RELEASE_KINDS.iter().any(|(group, kind)| object.is(group, kind))
+}
+
+/// Returns the field of a resource or a workload that has the version of its server, or an image with that.
+pub(super) fn version_field(object: &Object) -> Option<&Value> {
+    let spec = &object.value()["spec"];
+    let containers = spec["template"]["spec"]["containers"].as_array().into_iter().flatten();
+    let mut images = containers.map(|container| &container["image"]);
+    let of_server = images.find(|image| image.as_str().and_then(by_image).is_some());
+    let of_operators = DatabaseOperator::all().flat_map(|operator| operator.settings.versions);
+    let mut fields = of_operators.copied().chain(["/image", "/version"]);
+    let of_members = || {
+        let members =
+            values_at(object.value(), DatabaseOperator::of_resource(object)?.settings.members);
+        members.first()?.get("image")
+    };
+    of_server.or_else(|| fields.find_map(|field| spec.pointer(field))).or_else(of_members)
+}
+
+/// Returns the databases of an object, by their unit.
+fn holdings(object: &Object, inventory: &Inventory) -> BTreeMap<String, Holding> {
+    let reference = object.reference();
+    let mut holdings = BTreeMap::new();
+    for declared in inventory.declared().iter().filter(|declared| declared.object == *reference) {
+        let holding = Holding {
+            engine: declared.engine.clone(),
+            has_volume: declared.has_volume.value,
+            claims: declared.claims.clone(),
+            version: declared.version.as_deref().and_then(Version::of),
+            has_backups: declared.has_backups.value,
+            size: declared.size.value,
+            needs_majority: declared.needs_majority,
+        };
+        holdings.insert(declared.group.unit.to_string(), holding);
+    }
+    for (id, group) in inventory.groups() {
+        if group.kind != reference.kind || group.name != reference.name || inventory.is_implied(id)
+        {
+            continue;
+        }
+        let engine = group.database.as_ref().map(|database| database.engine.as_str());
+        let Some(known_engine) = engine.or(inventory.engine_without_volume(id)) else {
+            continue;
+        };
+        let volumes = inventory.data(id).into_iter().flat_map(|data| &data.volumes);
+        let holding = Holding {
+            engine: known_engine.to_owned(),
+            has_volume: Some(engine.is_some()),
+            claims: volumes.map(|volume| volume.claim.to_string()).collect(),
+            version: version_field(object).and_then(Version::of_value),
+            ..Holding::default()
+        };
+        holdings.insert(group.unit.to_string(), holding);
+    }
+    holdings
+}
+
+/// Returns the inventory of one object, as if it ran as it is written.
+pub(super) fn alone(object: &Object) -> Inventory {
+    Inventory::from_objects(std::slice::from_ref(object), Origin::Manifests)
+}
+
+/// Returns the engine of a database with data that an object declares, in an inventory or else by itself.
+pub(crate) fn declared_engine(object: &Object, inventory: Option<&Inventory>) -> Option<String> {
+    let all = match inventory {
+        Some(inventory) => holdings(object, inventory),
+        None => holdings(object, &alone(object)),
+    };
+    all.into_values().find(Holding::has_data).map(|holding| holding.engine)
+}
+
+/// Returns what becomes of the databases of `old`. Each object comes with the inventory that has it.
+pub(crate) fn declared_harms(
+    (old, before): (&Object, &Inventory),
+    (new, after): (&Object, &Inventory),
+) -> Vec<Harm> {
+    let after = holdings(new, after);
+    let mut harms = Vec::new();
+    for (unit, before) in holdings(old, before).iter().filter(|(_, holding)| holding.has_data()) {
+        match after.get(unit) {
+            Some(after) => {
+                harms.extend(of_data(before, after, old, new));
+                harms.extend(of_size(before, after, is_release(new)));
+                harms.extend(of_backups(before, after));
+            }
+            None if is_release(new) => harms.push(Harm::lost_volume("turns off", &before.engine)),
+            // A resource without members declares no database.
+            None if before.size.is_some() => {
+                harms.push(Harm::intent(format!("stops its {} database", before.engine)));
+            }
+            None => {}
+        }
+    }
+    harms
+}
+
+fn of_data(before: &Holding, after: &Holding, old: &Object, new: &Object) -> Option<Harm> {
+    let engine = &before.engine;
+    if after.has_volume == Some(false) {
+        return Some(Harm::lost_volume("takes the volume from", engine));
+    }
+    if !before.claims.is_empty()
+        && !after.claims.is_empty()
+        && before.claims.is_disjoint(&after.claims)
+    {
+        return Some(Harm::lost_volume("gives other claims to", engine));
+    }
+    Upgrade { engine, from: before.version, to: after.version, old, new }.harm()
+}
+
+fn of_size(before: &Holding, after: &Holding, is_chart: bool) -> Option<Harm> {
+    let (from, to) = before.size.zip(after.size).filter(|(from, to)| to < from)?;
+    let engine = &before.engine;
+    let needs = Quorum::Majority(from).needs();
+    // An operator takes each member out of the quorum before it stops it. Whether a chart does is in its templates.
+    if is_chart && before.needs_majority && to < needs {
+        let harm = Harm::surprise(
+            ReasonCode::QuorumLost,
+            format!(
+                "may leave its {engine} database with {to} of {from} members, below its quorum of {needs}"
+            ),
+            "remove one member at a time, as the chart's documentation says",
+        );
+        return Some(harm.doubtful_if(true));
+    }
+    (to == 1).then(|| {
+        Harm::intent(format!(
+            "leaves its {engine} database with one member, so nothing can take over from that"
+        ))
+    })
+}
+
+fn of_backups(before: &Holding, after: &Holding) -> Option<Harm> {
+    (before.has_backups == Some(true) && after.has_backups == Some(false))
+        .then(|| backups_stopped(&before.engine, None))
+}
+
+pub(super) fn backups_stopped(engine: &str, cause: Option<&str>) -> Harm {
+    let cause = cause.map(|cause| format!(": {cause}")).unwrap_or_default();
+    Harm::surprise(
+        ReasonCode::BackupsStopped,
+        format!("stops the backups of its {engine} database{cause}"),
+        "keep its backup settings until something else has taken a backup of it",
+    )
+}

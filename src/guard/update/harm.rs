@@ -1,0 +1,92 @@
+//! One way in which a request leaves a database worse off.
+
+use crate::guard::policy::ReasonCode;
+use crate::model::inventory::GroupId;
+
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Harm {
+    /// `None` for a database that only the object of the request declares.
+    pub(super) database: Option<GroupId>,
+    pub(super) weight: Weight,
+    /// The rest of a sentence whose subject is the request.
+    pub(super) effect: String,
+    /// How to reach the same goal without it.
+    pub(super) safe_way: String,
+    pub(super) way_past: WayPast,
+    /// Whether `check --strict` denies it without any policy.
+    pub(super) fails_strict_gate: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Weight {
+    /// The author plainly asked for it, and can take it back.
+    Intent,
+    /// It may not happen, so it is never denied.
+    Doubt(ReasonCode),
+    /// It cannot be undone, or leaves the database stuck.
+    Surprise(ReasonCode),
+}
+
+/// What admits a surprise, besides an override.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum WayPast {
+    /// A confirmation of its reason.
+    Reason,
+    /// A confirmation of this version, which no later upgrade can use.
+    Version(String),
+    /// It passes by itself.
+    Retry,
+}
+
+impl Harm {
+    fn new(weight: Weight, effect: String, safe_way: String) -> Self {
+        Self {
+            database: None,
+            weight,
+            effect,
+            safe_way,
+            way_past: WayPast::Reason,
+            fails_strict_gate: false,
+        }
+    }
+
+    pub(super) fn intent(effect: impl Into<String>) -> Self {
+        Self::new(Weight::Intent, effect.into(), String::new())
+    }
+
+    pub(super) fn surprise(
+        code: ReasonCode,
+        effect: impl Into<String>,
+        safe_way: impl Into<String>,
+    ) -> Self {
+        Self::new(Weight::Surprise(code), effect.into(), safe_way.into())
+    }
+
+    /// Returns the harm of a server that would not find its data. The data itself stays on the old claim.
+    pub(super) fn lost_volume(what: &str, engine: &str) -> Self {
+        let harm = Self::surprise(
+            ReasonCode::DatabaseRemoved,
+            format!("{what} its {engine} database"),
+            "the server would start without its data, so keep its claim and its paths, or copy the data first",
+        );
+        Self { fails_strict_gate: true, ..harm }
+    }
+
+    pub(super) fn to(self, database: GroupId) -> Self {
+        Self { database: Some(database), ..self }
+    }
+
+    pub(super) fn doubtful_if(self, is_doubtful: bool) -> Self {
+        match self.weight {
+            Weight::Surprise(code) if is_doubtful => Self { weight: Weight::Doubt(code), ..self },
+            Weight::Intent | Weight::Doubt(_) | Weight::Surprise(_) => self,
+        }
+    }
+
+    pub(super) fn code(&self) -> Option<ReasonCode> {
+        match self.weight {
+            Weight::Intent => None,
+            Weight::Doubt(code) | Weight::Surprise(code) => Some(code),
+        }
+    }
+}

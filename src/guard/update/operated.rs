@@ -1,0 +1,248 @@
+//! Compares what a built-in operator would run before and after a change of its resource, a store or a schedule.
+
+use std::sync::Arc;
+
+use serde_json::Value;
+
+use super::change::{Affected, Change};
+use super::declared::{backups_stopped, declared_harms};
+use super::harm::Harm;
+use super::part::{Part, are_linked};
+use super::resource;
+use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
+use crate::base::object::Object;
+use crate::guard::policy::ReasonCode;
+use crate::model::assessment::{Archive, Assessment, Plan, archives_of};
+use crate::model::inventory::Inventory;
+use crate::operators::{DataFacts, DatabaseOperator, values_at};
+
+pub(super) fn of_resource(change: &Change<'_>, operator: &DatabaseOperator) -> Vec<Harm> {
+    let databases = change.databases();
+    let part =
+        |resource: &Object| Part::in_cluster(resource, &change.subject.namespace, change.inventory);
+    let Some(first) = databases.first() else {
+        // `risks` compares the archives of manifests with each other.
+        let created =
+            change.new.filter(|_| change.old.is_none() && !change.inventory.is_from_manifests());
+        return Vec::from_iter(
+            created.and_then(|new| shared_archive(None, &part(new), operator, change.inventory)),
+        );
+    };
+    let versions = match change.old.zip(change.new) {
+        Some(scales) if change.is_scale() => scaled(scales, *first, operator, change.inventory),
+        Some((old, new)) => Some((part(old), part(new))),
+        None => None,
+    };
+    let Some((before, after)) = versions else {
+        return Vec::new();
+    };
+    let mut harms: Vec<Harm> =
+        databases.iter().filter_map(|unit| of_unit(*unit, &before, &after, operator)).collect();
+    // A resource that is stopped says so once, however many shards it has.
+    harms.dedup_by(|one, other| one.effect == other.effect);
+    if !first.is_down() && !resource::runs_version_of(&after.resource, *first, change.inventory) {
+        harms.extend(declared_harms(
+            (&before.resource, &before.inventory),
+            (&after.resource, &after.inventory),
+        ));
+    }
+    harms.extend(of_volume(*first, &before.resource, &after.resource, operator));
+    harms.extend(of_backups(&before, &after, operator));
+    harms.extend(shared_archive(Some(&before), &after, operator, change.inventory));
+    harms.extend(resource::of_restart(change, &databases, operator.settings.members));
+    harms
+        .into_iter()
+        .map(|harm| Harm { database: harm.database.or(Some(first.id)), ..harm })
+        .collect()
+}
+
+/// Applies the two versions of a Scale to the resource.
+fn scaled(
+    (old, new): (&Object, &Object),
+    affected: Affected<'_>,
+    operator: &DatabaseOperator,
+    inventory: &Inventory,
+) -> Option<(Part, Part)> {
+    let resource = inventory.definition(affected.id)?.resource.as_deref()?;
+    let pointer = format!("/{}", operator.settings.size?.replace('.', "/"));
+    let with_size = |scale: &Object| {
+        let mut value = resource.value().clone();
+        *value.pointer_mut(&pointer)? =
+            Value::from(scale.value()["spec"]["replicas"].as_u64().unwrap_or(0));
+        Some(Part::in_cluster(
+            &Object::new(value).ok()?,
+            &affected.database.group.namespace,
+            inventory,
+        ))
+    };
+    with_size(old).zip(with_size(new))
+}
+
+/// Returns the harm of a new version of a store or a schedule, or of its deletion, to the databases that use it.
+pub(super) fn of_setting(change: &Change<'_>, operator: &DatabaseOperator) -> Vec<Harm> {
+    let inventory = change.inventory;
+    let namespace = &change.subject.namespace;
+    let is_other = |setting: &&Object| {
+        let reference = setting.reference();
+        reference.kind != change.subject.kind || reference.name != change.subject.name
+    };
+    let others = || inventory.backup_settings_in(namespace).map(Arc::as_ref).filter(is_other);
+    let mut harms = Vec::new();
+    for (id, group) in inventory.groups_in(namespace).filter(|(id, group)| {
+        group.kind == operator.kind && inventory.units(*id).next() == Some(*id)
+    }) {
+        let resource =
+            Affected::of(id, inventory).and_then(|_| inventory.definition(id)?.resource.as_deref());
+        let is_linked = |resource: &&Object| {
+            change.old.into_iter().chain(change.new).any(|setting| are_linked(resource, setting))
+        };
+        let Some(resource) = resource.filter(is_linked) else {
+            continue;
+        };
+        let [before, after] =
+            [change.old, change.new].map(|setting| Part::of(resource, others().chain(setting)));
+        // Suspending or deleting a schedule has no other purpose.
+        if before.is_scheduled() && !after.is_scheduled() {
+            harms.push(Harm::intent(format!("leaves {group} without scheduled backups")).to(id));
+        }
+        if change.new.is_some() && !inventory.is_from_manifests() {
+            harms.extend(
+                shared_archive(Some(&before), &after, operator, inventory).map(|harm| harm.to(id)),
+            );
+        }
+    }
+    harms
+}
+
+/// Compares one database of the resource. Its operator changes the membership safely, so only the result counts.
+fn of_unit(
+    affected: Affected<'_>,
+    before: &Part,
+    after: &Part,
+    operator: &DatabaseOperator,
+) -> Option<Harm> {
+    let unit = &affected.database.group.unit;
+    let old = before.unit(unit)?;
+    let engine = old.engine();
+    let Some(new) = after.unit(unit) else {
+        // The operator drains a shard that is removed. If none of them stays, it has nowhere to put the data.
+        let is_replaced = after.units().all(|new| before.unit(&new.group.unit).is_none());
+        let harm =
+            Harm { fails_strict_gate: false, ..Harm::lost_volume("gives other claims to", engine) };
+        return (is_replaced && after.units().next().is_some()).then_some(harm);
+    };
+    let is_stopped = |database: Assessment<'_>| database.is_paused() || database.group.size == 0;
+    let complaint = new.health().complaint().filter(|_| old.health().complaint().is_none());
+    let harm = if is_stopped(old) {
+        return None;
+    } else if is_stopped(new) {
+        Harm::intent(format!(
+            "pauses its {engine} database, so its operator stops it or no longer fails over"
+        ))
+    } else if let Some(complaint) = complaint {
+        Harm::intent(format!("holds back its {engine} database: {complaint}"))
+    } else if new.without(&[]).outage().is_some() && old.without(&[]).outage().is_none() {
+        let needs = new.without(&[]).needs();
+        Harm::surprise(
+            ReasonCode::QuorumLost,
+            format!(
+                "leaves its {engine} database with {} of the {needs} members that its quorum needs, so writes stop",
+                new.group.size
+            ),
+            format!(
+                "in the same update, lower the number of members that a write waits for, in {}",
+                operator.settings.synchronous
+            ),
+        )
+    } else if new.group.size == 1 && old.group.size > 1 {
+        Harm::intent(format!(
+            "leaves {} with one member, so nothing can take over from that",
+            affected.database.group
+        ))
+    } else {
+        return None;
+    };
+    Some(harm.to(affected.id))
+}
+
+fn of_volume(
+    affected: Affected<'_>,
+    old: &Object,
+    new: &Object,
+    operator: &DatabaseOperator,
+) -> Option<Harm> {
+    fn values<'o>(resource: &'o Object, paths: &[&str]) -> Vec<&'o Value> {
+        let all = paths.iter().flat_map(|path| values_at(resource.value(), path));
+        all.filter(|value| **value != false && *value != "").collect()
+    }
+    let DataFacts { ephemeral_volumes, data_paths, .. } = operator.data;
+    let what = if values(old, ephemeral_volumes).is_empty()
+        && !values(new, ephemeral_volumes).is_empty()
+    {
+        "takes the volume from"
+    } else if values(old, data_paths) != values(new, data_paths) && !affected.is_down() {
+        "moves the data directory of"
+    } else {
+        return None;
+    };
+    Some(Harm { fails_strict_gate: false, ..Harm::lost_volume(what, affected.database.engine()) })
+}
+
+fn of_backups(before: &Part, after: &Part, operator: &DatabaseOperator) -> Option<Harm> {
+    let (old, new) = before.units().next().zip(after.units().next())?;
+    let engine = old.engine();
+    // A database that is paused is meant to take none.
+    if !before.is_scheduled() || new.is_paused() {
+        return None;
+    }
+    let loses_store = before.can_back_up(operator) && !after.can_back_up(operator);
+    if after.is_scheduled() && !loses_store {
+        let stops_archive = new.archive() == Archive::Off && old.archive() != Archive::Off;
+        return stops_archive.then(|| {
+            Harm::intent(format!("ends point-in-time recovery for its {engine} database"))
+        });
+    }
+    let opts_out = |part: &Part| part.resource.annotation(OPT_OUT_ANNOTATION) == Some("ignore");
+    if opts_out(after) && !opts_out(before) {
+        return Some(Harm::intent(format!(
+            "opts its {engine} database out of the backup defaults, which stops its backups"
+        )));
+    }
+    let cause = if let Plan::Ineffective(cause) = new.plan() { Some(cause) } else { None };
+    // A schedule of its own may follow in the same sync, as when a database moves to another method.
+    let may_follow = !loses_store && !operator.data.schedule_kinds.is_empty();
+    Some(backups_stopped(engine, cause.as_deref()).doubtful_if(may_follow))
+}
+
+/// Two databases in one archive overwrite each other's log, so that neither can be restored to a time.
+fn shared_archive(
+    before: Option<&Part>,
+    after: &Part,
+    operator: &DatabaseOperator,
+    cluster: &Inventory,
+) -> Option<Harm> {
+    let earlier = before.map(Part::archives).unwrap_or_default();
+    let mut added = after.archives();
+    added.retain(|location| !earlier.contains(location));
+    if added.is_empty() {
+        return None;
+    }
+    let own = after.units().next()?.group;
+    let setting = operator.data.archive.as_ref()?.field;
+    let others = cluster.groups().map(|(_, group)| group);
+    others
+        .filter(|other| other.api_group == own.api_group && other.resource() != own.resource())
+        .find_map(|other| {
+            let location = archives_of(cluster, other)?
+                .into_iter()
+                .find(|location| added.contains(location))?;
+            Some(Harm::surprise(
+                ReasonCode::BackupArchiveShared,
+                format!(
+                    "has {own} write its log to {}, which is the archive of {other}",
+                    location.path
+                ),
+                format!("give it an archive of its own, with {setting}"),
+            ))
+        })
+}

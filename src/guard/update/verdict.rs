@@ -1,0 +1,252 @@
+//! Weighs the harms of a request against the policies, and says how to go on.
+
+use std::borrow::Cow;
+
+use jiff::Timestamp;
+
+use super::confirmation::Confirmations;
+use super::declared::is_release;
+use super::harm::{Harm, Weight};
+use crate::base::gitops::{self, Deployer};
+use crate::base::request::{Operation, Request};
+use crate::base::shell::shell_quote;
+use crate::guard::deletion;
+use crate::guard::judge::{self, Decision, Verdict};
+use crate::guard::policy::{
+    Enforcement, PolicySet, ReasonCode, UPDATES_LIMIT, Violation, override_command,
+};
+use crate::model::inventory::{GroupId, Inventory};
+
+/// Who asks for a change.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Author {
+    /// The sender of a request. Only the databases that a policy protects count.
+    Sender,
+    /// A commit, whose harms are reported without a policy too. `strict` is how those count that `--strict` denies.
+    Commit { strict: Enforcement },
+}
+
+/// The inputs of a verdict on harms.
+#[derive(Clone, Copy)]
+pub(crate) struct Case<'a> {
+    pub(crate) request: &'a Request,
+    pub(crate) inventory: &'a Inventory,
+    pub(crate) policies: &'a PolicySet,
+    pub(crate) now: Timestamp,
+    pub(crate) author: Author,
+}
+
+/// A harm, and what the policies make of it.
+struct Weighed<'h> {
+    harm: &'h Harm,
+    violations: Vec<Violation>,
+    warning: Option<String>,
+    /// The command that creates an override for its database.
+    override_command: Option<String>,
+}
+
+impl Weighed<'_> {
+    /// Returns the strictest action that is taken on it.
+    fn enforcement(&self) -> Option<Enforcement> {
+        let open = self.violations.iter().filter(|violation| violation.exempted_by.is_none());
+        open.map(|violation| violation.enforcement).max()
+    }
+}
+
+impl<'a> Case<'a> {
+    /// Returns `None` if there is nothing to say.
+    pub(crate) fn verdict(self, harms: &[Harm]) -> Option<Verdict> {
+        let mut all: Vec<Weighed<'_>> = harms.iter().map(|harm| self.weigh(harm)).collect();
+        self.advise(&mut all);
+        let violations = all.iter().flat_map(|weighed| weighed.violations.clone()).collect();
+        let mut verdict = Verdict {
+            subject: deletion::subject(self.request),
+            ..Verdict::of(self.request, violations)
+        };
+        let mut warnings: Vec<String> =
+            all.iter().filter_map(|weighed| weighed.warning.clone()).collect();
+        if self.author == Author::Sender {
+            verdict.warnings = judge::violation_warnings(&verdict);
+            // kubectl shows nothing but the warnings of a request that is admitted.
+            let warned =
+                all.iter().filter(|weighed| weighed.enforcement() == Some(Enforcement::Warn));
+            let safe_ways = warned
+                .map(|weighed| weighed.harm.safe_way.replace("\n  ", ": ").replace('\n', "; "));
+            warnings.extend(safe_ways.filter(|_| verdict.decision == Decision::Warn));
+        }
+        warnings.dedup();
+        verdict.warnings.extend(warnings.iter().map(|warning| judge::truncate_warning(warning)));
+        (!verdict.violations.is_empty() || !verdict.warnings.is_empty()).then_some(verdict)
+    }
+
+    fn sentence(self, harm: &Harm) -> String {
+        let subject = match (self.author, self.request.operation) {
+            (Author::Commit { .. }, _) => "the commit",
+            (Author::Sender, Operation::Update) => "the update",
+            (Author::Sender, Operation::Create | Operation::Delete | Operation::Connect) => "this",
+        };
+        format!("{subject} {}", harm.effect)
+    }
+
+    /// Returns the database of a harm, and the inventory that has it.
+    fn database_of(self, harm: &Harm) -> (Option<GroupId>, Cow<'a, Inventory>) {
+        let (None, Some(object)) = (harm.database, &self.request.object) else {
+            return (harm.database, Cow::Borrowed(self.inventory));
+        };
+        let declared = self.inventory.declaring(object);
+        let id = declared
+            .groups()
+            .find(|(_, group)| group.database.is_some() && !deletion::is_scratch(group));
+        (id.map(|(id, _)| id), Cow::Owned(declared))
+    }
+
+    fn weigh(self, harm: &Harm) -> Weighed<'_> {
+        let (id, inventory) = self.database_of(harm);
+        let group = id.map(|id| inventory.group(id));
+        let mut rules: Vec<(&str, Enforcement)> =
+            group.iter().flat_map(|group| self.policies.update_rules(group, &inventory)).collect();
+        if let Author::Commit { strict } = self.author {
+            let least = if harm.fails_strict_gate { strict } else { Enforcement::Warn };
+            if rules.iter().all(|(_, enforcement)| *enforcement <= least) {
+                rules = vec![("", least)];
+            }
+        }
+        let mut weighed =
+            Weighed { harm, violations: Vec::new(), warning: None, override_command: None };
+        let is_reported = rules.iter().any(|(_, enforcement)| *enforcement != Enforcement::Audit);
+        let is_confirmed =
+            Confirmations { request: self.request, group, now: self.now }.cover(harm);
+        match harm.weight {
+            Weight::Intent => weighed.warning = is_reported.then(|| self.sentence(harm)),
+            // The gate shows a new confirmation by itself.
+            Weight::Surprise(_) if is_confirmed && self.author != Author::Sender => {}
+            Weight::Surprise(_) if is_confirmed => {
+                weighed.warning =
+                    is_reported.then(|| format!("as confirmed, {}", self.sentence(harm)));
+            }
+            Weight::Doubt(code) | Weight::Surprise(code) => {
+                weighed.violations = self.violations(harm, code, &rules);
+                weighed.override_command = group.map(|group| override_command(group, false));
+            }
+        }
+        for violation in
+            weighed.violations.iter_mut().filter(|violation| !violation.policy.is_empty())
+        {
+            violation.group = id;
+            let subject = deletion::subject(self.request);
+            self.policies.lift_deletion(
+                violation,
+                &subject,
+                &self.request.user,
+                &inventory,
+                self.now,
+            );
+            // The ID of a database that is only declared means nothing in the cluster.
+            violation.group = harm.database;
+        }
+        weighed
+    }
+
+    fn violations(
+        self,
+        harm: &Harm,
+        code: ReasonCode,
+        rules: &[(&str, Enforcement)],
+    ) -> Vec<Violation> {
+        let mut violations = Vec::new();
+        for (policy, enforcement) in rules {
+            let enforcement = match (harm.weight, enforcement) {
+                // In Audit mode, a violation says that the policy would deny.
+                (Weight::Doubt(_), Enforcement::Audit) => continue,
+                (Weight::Doubt(_), _) => Enforcement::Warn,
+                (Weight::Intent | Weight::Surprise(_), _) => *enforcement,
+            };
+            violations.push(Violation {
+                policy: (*policy).to_owned(),
+                limit: if policy.is_empty() { "" } else { UPDATES_LIMIT }.to_owned(),
+                message: self.sentence(harm),
+                remedy: harm.safe_way.clone(),
+                enforcement,
+                ..Violation::new(code)
+            });
+        }
+        violations
+    }
+
+    /// Ends the last surprise with the ways past all of them.
+    fn advise(self, all: &mut [Weighed<'_>]) {
+        let needs_confirmation = |weighed: &Weighed<'_>| {
+            let is_open = match self.author {
+                Author::Sender => weighed.enforcement() == Some(Enforcement::Deny),
+                Author::Commit { .. } => weighed.enforcement().is_some(),
+            };
+            is_open && matches!(weighed.harm.weight, Weight::Surprise(_))
+        };
+        let mut open: Vec<&mut Weighed<'_>> =
+            all.iter_mut().filter(|weighed| needs_confirmation(weighed)).collect();
+        // The steps of a drain are the same for every database on the node.
+        for index in 1..open.len() {
+            if open[index - 1].harm.safe_way == open[index].harm.safe_way {
+                for violation in &mut open[index - 1].violations {
+                    violation.remedy.clear();
+                }
+            }
+        }
+        let group =
+            open.first().and_then(|first| first.harm.database).map(|id| self.inventory.group(id));
+        let confirmations = Confirmations { request: self.request, group, now: self.now };
+        let mut lines = Vec::from_iter(confirmations.defect());
+        lines.extend(
+            self.how_to_confirm(&confirmations.needed_for(open.iter().map(|weighed| weighed.harm))),
+        );
+        let mut commands: Vec<&String> =
+            open.iter().filter_map(|weighed| weighed.override_command.as_ref()).collect();
+        commands.dedup();
+        if let ([command], Author::Sender) = (commands.as_slice(), self.author) {
+            lines.push(format!(
+                "to go on now in any case, on-call or an administrator can run\n  {command}"
+            ));
+        }
+        for violation in open.last_mut().into_iter().flat_map(|last| &mut last.violations) {
+            let parts =
+                std::iter::once(&violation.remedy).chain(&lines).filter(|part| !part.is_empty());
+            violation.remedy = parts.cloned().collect::<Vec<_>>().join("\n");
+        }
+    }
+
+    fn how_to_confirm(self, annotations: &[(&str, String)]) -> Vec<String> {
+        if annotations.is_empty() {
+            return Vec::new();
+        }
+        let request = self.request;
+        let in_manifest = annotations.iter().map(|(key, value)| {
+            // YAML would read a version as a number.
+            let quote = if value.starts_with(char::is_numeric) { "\"" } else { "" };
+            format!("the annotation `{key}: {quote}{value}{quote}`")
+        });
+        let in_manifest = in_manifest.collect::<Vec<_>>().join(" and ");
+        if self.author != Author::Sender {
+            let mut lines =
+                vec![format!("if you mean it, give it {in_manifest} in the same commit")];
+            if request.object.as_ref().is_some_and(is_release) {
+                lines.push("the webhook judges what the chart renders, so have the chart put that on the database too".to_owned());
+            }
+            return lines;
+        }
+        if request.operation == Operation::Create {
+            return vec![format!("if you mean it, give this object {in_manifest}")];
+        }
+        let arguments: Vec<String> =
+            annotations.iter().map(|(key, value)| shell_quote(&format!("{key}={value}"))).collect();
+        let mut lines = vec![
+            "if you mean it, confirm that and retry".to_owned(),
+            format!("  {}", deletion::annotate(request, &arguments.join(" "))),
+        ];
+        let is_from_git = request.old_object.as_ref().and_then(Deployer::of).is_some()
+            || gitops::is_controller(&request.user.name);
+        if is_from_git && request.subresource.is_empty() {
+            lines.push(format!("or give it {in_manifest} in Git"));
+        }
+        lines
+    }
+}

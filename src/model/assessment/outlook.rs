@@ -1,0 +1,202 @@
+//! What a request leaves of a database. Whether it deletes a pod or a claim, evicts, taints, deletes a node or scales
+//! down, it comes to the same: some members are gone. A copy of the database without them answers for all of these.
+
+use super::{Assessment, VolumeHazard, is_cache, volume_hazard};
+use crate::model::inventory::{ClaimState, EngineFacts, PodId, Quorum, Writer, to_u32};
+use crate::operators::DatabaseOperator;
+
+/// A database without some of its members.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Outlook<'a> {
+    database: Assessment<'a>,
+    gone: &'a [PodId],
+    membership: Membership,
+    /// Number of earlier members that have no pod, and may still count for the quorum.
+    absent: u32,
+}
+
+/// What becomes of the votes of the members that are gone.
+#[derive(Debug, Clone, Copy)]
+enum Membership {
+    Fixed,
+    /// The others form a smaller quorum.
+    Shrinks,
+    Unknown,
+}
+
+/// Why a database takes no writes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::enum_variant_names, reason = "each names what is missing")]
+pub(crate) enum Outage {
+    NoMember,
+    NoQuorum,
+    /// The primary is gone, and no standby can take over.
+    NoSuccessor,
+}
+
+/// What it means that the members lose their data too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum CopyLoss {
+    /// The others can rebuild it.
+    Spare,
+    /// It may have writes that no other member has yet.
+    Primary,
+    /// Without it, too few members are left to agree on the data.
+    Quorum,
+    /// No other member is known to have the data.
+    Last,
+}
+
+impl<'a> Assessment<'a> {
+    /// Returns the database while these members are away. With none, that is the database as it is.
+    pub(crate) fn without(self, gone: &'a [PodId]) -> Outlook<'a> {
+        Outlook { database: self, gone, membership: Membership::Fixed, absent: 0 }
+    }
+
+    /// Whether the claim of a member is being deleted. It runs on that claim until its pod stops.
+    pub(crate) fn is_doomed(self, member: PodId) -> bool {
+        let data = self.id().and_then(|id| self.inventory.data(id));
+        let mut volumes = data.into_iter().flat_map(|data| &data.volumes);
+        volumes.any(|own| own.member == Some(member) && own.state == ClaimState::Terminating)
+    }
+
+    /// Whether a member that has lost its pod is known to go on counting for the quorum. For some engines the
+    /// quorum is only the cautious guess that chaos is judged by, which is no evidence against an update.
+    pub(crate) fn has_fixed_membership(self) -> bool {
+        let engine = EngineFacts(self.engine());
+        let is_known = engine.member_removal().is_some()
+            || self.group.profile().is_some()
+            || DatabaseOperator::of_database(self.group).is_some();
+        is_known && !engine.leaves_quorum()
+    }
+
+    /// Counts the claims that an earlier scale-down has left. Nothing shows that their members were removed.
+    fn former_members(self) -> u32 {
+        let data = self.id().and_then(|id| self.inventory.data(id));
+        let volumes = data.into_iter().flat_map(|data| &data.volumes);
+        let mut members: Vec<_> = volumes
+            .filter(|volume| volume.state == ClaimState::InUse)
+            .filter_map(|volume| volume.template.as_ref())
+            .map(|origin| (&origin.stateful_set, origin.ordinal))
+            .collect();
+        members.sort_unstable();
+        members.dedup();
+        to_u32(members.len()).saturating_sub(self.group.size)
+    }
+}
+
+impl Outlook<'_> {
+    /// Takes the members out of the membership too, as an operator does when it scales down.
+    pub(crate) fn shrunk(self) -> Self {
+        Self { membership: Membership::Shrinks, ..self }
+    }
+
+    /// Leaves the quorum out, where it is no evidence: the members leave it by themselves, or it is only a guess.
+    pub(crate) fn without_quorum(self) -> Self {
+        Self { membership: Membership::Unknown, ..self }
+    }
+
+    /// Counts the members of earlier scale-downs, so that several small steps do not pass where one large step fails.
+    pub(crate) fn with_former_members(self) -> Self {
+        Self { absent: self.database.former_members(), ..self }
+    }
+
+    fn stays(self, member: PodId) -> bool {
+        self.database.health().is_up(member) && !self.gone.contains(&member)
+    }
+
+    /// Counts the members that work.
+    pub(crate) fn count_up(self) -> u32 {
+        to_u32(self.database.group.members.iter().filter(|member| self.stays(**member)).count())
+    }
+
+    /// Returns the number of members without which it has no quorum.
+    pub(crate) fn needs(self) -> u32 {
+        match self.database.database.quorum {
+            Quorum::Majority(votes) => Quorum::Majority(votes.saturating_add(self.absent)).needs(),
+            other @ (Quorum::AtLeast(_) | Quorum::Standbys(_) | Quorum::None) => other.needs(),
+        }
+    }
+
+    fn has_quorum_of(self, counts: impl Fn(PodId) -> bool) -> bool {
+        match (self.membership, self.database.database.quorum) {
+            // Shards do not move to the other members by themselves.
+            (Membership::Fixed, _) | (Membership::Shrinks, Quorum::AtLeast(_)) => {}
+            (Membership::Shrinks | Membership::Unknown, _) => return true,
+        }
+        let counted = self.database.group.members.iter().filter(|member| counts(**member)).count();
+        to_u32(counted) >= self.needs() && self.database.health().has_quorum_of(counts)
+    }
+
+    /// Returns a member that is gone and is known to be the primary.
+    pub(crate) fn lost_primary(self) -> Option<PodId> {
+        self.gone.iter().copied().find(|member| self.database.is_primary(*member))
+    }
+
+    /// Returns the standby that is best fit to take over: on another node than the primary, and on one that stays.
+    pub(crate) fn successor(self) -> Option<PodId> {
+        let Self { database, .. } = self;
+        let node_of = |member: PodId| database.inventory.pod(member).node;
+        let standbys = database.database.standbys.iter().copied();
+        // A doomed member that is promoted takes the latest writes with it.
+        let is_fit = |standby: &PodId| {
+            self.stays(*standby) && !database.is_primary(*standby) && !database.is_doomed(*standby)
+        };
+        standbys.filter(is_fit).min_by_key(|standby| {
+            let node = node_of(*standby);
+            let is_beside = self.gone.iter().any(|member| node_of(*member) == node);
+            (is_beside, node.is_some_and(|node| database.inventory.is_cordoned(node)))
+        })
+    }
+
+    /// Says why it takes no writes, if it takes none.
+    pub(crate) fn outage(self) -> Option<Outage> {
+        if self.count_up() == 0 {
+            Some(Outage::NoMember)
+        } else if !self.has_quorum_of(|member| self.stays(member)) {
+            Some(Outage::NoQuorum)
+        } else if self.lost_primary().is_some() && self.successor().is_none() {
+            Some(Outage::NoSuccessor)
+        } else {
+            None
+        }
+    }
+
+    /// Whether the data goes with the pods, and no other member would bring it back.
+    pub(crate) fn is_erased(self) -> bool {
+        let Self { database, .. } = self;
+        let hazard = database.id().and_then(|id| volume_hazard(database.inventory, id));
+        // A primary that nothing replaces starts again empty, and its replicas follow it.
+        hazard.is_some_and(VolumeHazard::goes_with_pod)
+            && !is_cache(database.engine())
+            && self.outage().is_some()
+    }
+
+    /// Says what is lost if the volumes of the members are destroyed.
+    pub(crate) fn copy_loss(self) -> CopyLoss {
+        let Self { database, gone, .. } = self;
+        let facts = database.database;
+        // A doomed member has a copy only until its pod stops.
+        let lasts = |member: PodId| self.stays(member) && !database.is_doomed(member);
+        let data = database.id().and_then(|id| database.inventory.data(id));
+        let mut copies =
+            data.into_iter().flat_map(|data| &data.volumes).filter_map(|own| own.member);
+        // After a crash of all members, any of them may be the one with the newest rows.
+        if facts.replication.has_no_server || !copies.any(lasts) {
+            return CopyLoss::Last;
+        }
+        let takes_live_member = gone.iter().any(|member| database.health().is_up(*member));
+        // A member that is down may be the one with which a lost majority comes back.
+        let counts_for_quorum =
+            takes_live_member || matches!(facts.quorum, Quorum::Majority(_) | Quorum::AtLeast(_));
+        if counts_for_quorum && !self.has_quorum_of(lasts) {
+            return CopyLoss::Quorum;
+        }
+        let may_be_primary = match &facts.writer {
+            Writer::Known(_) => self.lost_primary().is_some(),
+            Writer::Untold { .. } => takes_live_member,
+            Writer::Any { .. } => false,
+        };
+        if may_be_primary { CopyLoss::Primary } else { CopyLoss::Spare }
+    }
+}

@@ -1,0 +1,251 @@
+"""Each kind of update that firebreak denies is forced through once, and a writing client sees the predicted harm."""
+
+import json
+import re
+import shlex
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+import pytest
+
+from harness import images
+from harness.firebreak import Firebreak
+from harness.galera import Galera
+from harness.node import Node, Object
+from harness.system import attempt, run, until
+from long.kills.database import Database
+from long.kills.layout import Layout, manifest
+from long.kills.lone import DEBIAN, LonePostgres
+
+
+def layout(system: str, ports: list[int], replicas: int, conda: str | None = None) -> Layout:
+    labels = {"app.kubernetes.io/name": system, "app.kubernetes.io/instance": "db"}
+    return Layout(system, system, ports, labels, {"db": {"replicas": replicas}}, conda=conda)
+
+
+ETCD = layout("etcd", [2379, 2380], 3)
+ZOOKEEPER = layout("zookeeper", [2181, 2888, 3888], 3)
+MYSQL = layout("mysql", [3306], 1, conda="mysql-server=8.4.2")
+POSTGRES = LonePostgres(
+    "postgres",
+    "postgres",
+    [5432],
+    {"app.kubernetes.io/name": "postgresql"},
+    {"db": {"replicas": 1}},
+    environment={"DOMAIN": "postgres.svc.cluster.local"},
+    conda="postgresql=17",
+)
+
+
+@pytest.fixture(scope="module", autouse=True)
+def guarded(node: Node, installation: Firebreak) -> Iterator[None]:
+    """Installs firebreak with every guard, and a policy that has nothing but the edition."""
+    node.load(images.database("kills"))
+    for tag in ("15.1", "15.2", "17.0"):
+        names = [f"docker.io/library/{name}" for name in ("kills:e2e", f"postgres:{tag}")]
+        node.run("ctr", "--namespace=k8s.io", "images", "tag", "--force", *names)
+    installation.uninstall()
+    installation.configure()
+    spec = {"edition": 2027, "protects": {"databases": ["*"]}}
+    policy = json.dumps(manifest("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "databases", spec))
+    until("the webhook to admit the policy", lambda: node.kubectl("apply", "--filename=-", stdin=policy))
+    yield
+    installation.uninstall()
+
+
+class User:
+    """Runs kubectl in the namespace of a database, and follows what firebreak prints."""
+
+    def __init__(self, node: Node, namespace: str, workload: str) -> None:
+        self._node = node
+        self._namespace = namespace
+        self.workload = workload
+
+    def kubectl(self, *arguments: str) -> subprocess.CompletedProcess[str]:
+        return attempt(*self._node.enter, "kubectl", f"--namespace={self._namespace}", *arguments)
+
+    def scale(self, replicas: int) -> list[str]:
+        return ["scale", self.workload, f"--replicas={replicas}"]
+
+    def patch(self, spec: Object) -> list[str]:
+        return ["patch", self.workload, f"--patch={json.dumps({'spec': spec})}"]
+
+    def change_server(self, container: Object, **pod: object) -> list[str]:
+        containers = [{"name": self._namespace} | container]
+        return self.patch({"template": {"spec": {"containers": containers, **pod}}})
+
+    def silently(self, arguments: list[str]) -> None:
+        result = self.kubectl(*arguments)
+        assert (result.returncode, result.stderr) == (0, ""), arguments
+
+    def admitted(self, arguments: list[str], warning: str) -> None:
+        result = self.kubectl(*arguments)
+        assert result.returncode == 0, result.stderr
+        assert warning in result.stderr
+
+    def denied(self, arguments: list[str], reason: str) -> str:
+        result = self.kubectl(*arguments)
+        assert result.returncode != 0, result.stderr
+        assert reason in result.stderr
+        return result.stderr
+
+    def follow(self, denial: str, start: str) -> None:
+        """Runs the command in a denial that starts so."""
+        [command] = re.findall(rf"^ +({start} .*)$", denial, re.MULTILINE)
+        run(*self._node.enter, *shlex.split(command))
+        # A Scale has no annotations, so the watch has to bring them.
+        time.sleep(1)
+
+    def force(self, arguments: list[str], reason: str) -> None:
+        self.follow(self.denied(arguments, reason), "kubectl annotate")
+        self.admitted(arguments, "as confirmed")
+
+    def forget_confirmations(self) -> None:
+        self.silently(["annotate", self.workload, "firebreak.dev/confirm-update-", "firebreak.dev/confirm-version-"])
+
+    def wait_for_rollout(self) -> None:
+        self.silently(["rollout", "status", self.workload, "--timeout=3m"])
+
+    def ordinary_updates(self) -> None:
+        """Sends ten updates through the API server, as dry runs so that no member restarts."""
+        variable = {"env": [{"name": "LOG_LEVEL", "value": "debug"}]}
+        for arguments in (
+            ["label", self.workload, "team=payments"],
+            self.patch({"minReadySeconds": 5}),
+            self.patch({"revisionHistoryLimit": 3}),
+            self.patch({"template": {"metadata": {"annotations": {"checksum/config": "2"}}}}),
+            self.change_server(variable),
+            self.change_server({"resources": {"requests": {"cpu": "60m"}, "limits": {"memory": "2Gi"}}}),
+            self.change_server({"readinessProbe": {"periodSeconds": 5}}),
+            self.change_server({}, terminationGracePeriodSeconds=60),
+            self.change_server({}, tolerations=[{"key": "dedicated", "operator": "Exists"}]),
+            self.change_server({}, nodeSelector={"kubernetes.io/os": "linux"}),
+        ):
+            self.silently([*arguments, "--dry-run=server"])
+
+
+@contextmanager
+def running(node: Node, layout: Layout, kind: str = "statefulset") -> Iterator[tuple[Database, User]]:
+    database = Database(node, layout)
+    user = User(node, layout.name, f"{kind}/db")
+    try:
+        database.create()
+        user.ordinary_updates()
+        yield database, user
+    finally:
+        confirm = "firebreak.dev/confirm-deletion"
+        user.kubectl("annotate", "namespace", layout.name, f"{confirm}=db")
+        user.kubectl("annotate", "persistentvolumes", f"--selector=e2e={layout.name}", f"{confirm}=db")
+        database.delete()
+
+
+def lose_and_regain_quorum(database: Database, user: User) -> None:
+    user.force(user.scale(1), "QuorumLost")
+    assert not database.takes_writes(timeout=15)
+    user.forget_confirmations()
+    user.silently(user.scale(3))
+    user.wait_for_rollout()
+    assert database.takes_writes(timeout=90)
+
+
+def test_etcd_survives_a_scale_down_only_by_the_printed_steps(node: Node) -> None:
+    with running(node, ETCD) as (database, user):
+        lose_and_regain_quorum(database, user)
+        etcdctl = ["exec", "--namespace=etcd", "db-0", "--", "etcdctl", "member"]
+
+        def remove(pod: str) -> None:
+            [line] = [line for line in node.kubectl(*etcdctl, "list").splitlines() if f" {pod}," in line]
+            until(f"etcd to remove {pod}", lambda: node.kubectl(*etcdctl, "remove", line.split(",")[0]))
+
+        remove("db-2")
+        user.silently(user.scale(2))
+        assert database.takes_writes(timeout=30)
+        remove("db-1")
+        # The removed member exits, so firebreak may or may not see it go down before it is asked.
+        if (result := user.kubectl(*user.scale(1))).returncode != 0:
+            user.follow(result.stderr, "kubectl annotate")
+            user.admitted(user.scale(1), "")
+        assert database.takes_writes(timeout=30)
+
+
+def test_zookeeper_survives_a_scale_down_only_by_the_printed_steps(node: Node) -> None:
+    with running(node, ZOOKEEPER) as (database, user):
+        lose_and_regain_quorum(database, user)
+        for members in (["db-0", "db-1"], ["db-0"]):
+            server = {"name": "zookeeper", "env": [{"name": "MEMBERS", "value": " ".join(members)}]}
+            step = user.patch({"replicas": len(members), "template": {"spec": {"containers": [server]}}})
+            user.admitted(step, "with one member" if len(members) == 1 else "")
+            user.wait_for_rollout()
+            assert database.takes_writes(timeout=90)
+
+
+def test_galera_takes_writes_after_the_scale_down_that_is_only_warned_of(node: Node) -> None:
+    galera = Galera(node)
+    galera.wait_healthy()
+    user = User(node, "shop", "statefulset/galera")
+    user.admitted(user.scale(1), "with one member")
+    until("one member", lambda: len(galera.members()) == 1 and galera.size() == 1)
+    assert galera.query(
+        "CREATE TABLE alone (id int PRIMARY KEY); INSERT INTO alone VALUES (1); SELECT id FROM alone"
+    ) == ["1"]
+    user.silently(user.scale(3))
+    galera.wait_healthy()
+
+
+def test_mysql_starts_without_its_data_when_the_volume_moves(node: Node) -> None:
+    with running(node, MYSQL) as (database, user):
+
+        def mount(directory: str | None) -> list[str]:
+            return user.change_server({"volumeMounts": [{"mountPath": "/data0", "subPath": directory}]})
+
+        node.run("install", "--directory", "--owner=65534", f"{MYSQL.volume_paths()[0]}/moved")
+        user.force(mount("moved"), "DatabaseRemoved")
+        user.wait_for_rollout()
+        assert not database.takes_writes(timeout=10)
+        assert "Unknown database" in node.kubectl("logs", "--namespace=mysql", "client", "--tail=1")
+        user.admitted(mount(None), "")
+        user.wait_for_rollout()
+        assert database.takes_writes(timeout=60)
+
+
+def test_postgres_is_harmed_by_each_update_that_is_denied(node: Node) -> None:
+    with running(node, POSTGRES, "deployment") as (database, user):
+
+        def version(tag: str, binaries: str) -> list[str]:
+            return user.change_server({"image": f"postgres:{tag}", "env": [{"name": "BINARIES", "value": binaries}]})
+
+        def recovers() -> None:
+            user.wait_for_rollout()
+            assert database.takes_writes(timeout=60)
+
+        user.force(version("17.0", "/shared/postgres/conda/bin"), "MajorVersionChanged")
+        assert not database.takes_writes(timeout=10)
+        assert "incompatible" in user.kubectl("logs", user.workload).stdout
+        user.forget_confirmations()
+        user.silently(version("15.1", DEBIAN))
+        recovers()
+
+        user.force(user.change_server({}, nodeSelector={"disk": "fast"}), "MemberUnschedulable")
+        assert not database.takes_writes(timeout=10)
+        user.forget_confirmations()
+        user.silently(user.change_server({}, nodeSelector=None))
+        recovers()
+
+        user.silently(user.patch({"strategy": {"type": "RollingUpdate"}}))
+        user.follow(user.denied(version("15.2", DEBIAN), "VolumeShared"), "kubectl patch")
+        user.silently(version("15.2", DEBIAN))
+        recovers()
+
+        def missing_rows() -> set[int]:
+            acknowledged = database.acknowledged_rows()
+            query = ["psql", "--host=db", "--username=postgres", "--tuples-only", "--command=SELECT id FROM writes"]
+            return acknowledged - {int(row) for row in user.kubectl("exec", "client", "--", *query).stdout.split()}
+
+        assert not missing_rows()
+        user.silently(user.patch({"strategy": {"type": "RollingUpdate"}}))
+        user.force(version("15.1", DEBIAN), "VolumeShared")
+        user.wait_for_rollout()
+        database.takes_writes(timeout=10)
+        assert missing_rows(), "two servers on one claim lost nothing"

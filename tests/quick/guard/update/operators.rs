@@ -1,0 +1,172 @@
+//! Updates of the resources of operators, and of their stores and schedules.
+
+use serde_json::{Value, json};
+
+use super::same_world::{declared, example};
+use super::{assert_silent, assert_warned, guarded, scale};
+use crate::quick::guard::deletion::world::{
+    CNPG, World, annotated, assert_denied, by, judge, merged, object, request,
+};
+
+fn plugin(store: &str, server: Option<&str>) -> Value {
+    let parameters = json!({"barmanObjectName": store, "serverName": server});
+    json!({"spec": {"plugins": [{"name": "barman-cloud.cloudnative-pg.io", "isWALArchiver": true, "parameters": parameters}]}})
+}
+
+fn store(name: &str, path: &str) -> Value {
+    object(
+        "barmancloud.cnpg.io/v1",
+        "ObjectStore",
+        name,
+        &json!({"spec": {"configuration": {"destinationPath": path}}}),
+    )
+}
+
+/// Returns the Cluster `orders`, with a store and a schedule.
+fn cnpg() -> World {
+    let spec = json!({"cluster": {"name": "orders"}, "schedule": "0 0 2 * * *", "method": "plugin",
+        "pluginConfiguration": {"name": "barman-cloud.cloudnative-pg.io"}});
+    let cluster = merged(
+        plugin("bucket", None),
+        &json!({"spec": {"imageName": "ghcr.io/cloudnative-pg/postgresql:16.3"}}),
+    );
+    guarded(World::cnpg(3).with("Cluster", "orders", &cluster))
+        .and(store("bucket", "s3://backups"))
+        .and(object(CNPG, "ScheduledBackup", "nightly", &json!({"spec": spec})))
+}
+
+fn update(spec: &Value) -> firebreak::judge::Verdict {
+    cnpg().update("Cluster", "orders", &json!({"spec": spec}))
+}
+
+#[test]
+fn ordinary_updates_of_a_resource_are_silent() {
+    for spec in [
+        json!({"instances": 2}),
+        json!({"instances": 5}),
+        json!({"imageName": "ghcr.io/cloudnative-pg/postgresql:16.4"}),
+        json!({"storage": {"size": "50Gi"}}),
+        json!({"postgresql": {"parameters": {"max_connections": "200"}}}),
+        json!({"postgresql": {"synchronous": {"method": "any", "number": 1}}}),
+        json!({"resources": {"requests": {"cpu": "500m"}}}),
+        plugin("bucket", Some("orders-v2"))["spec"].clone(),
+        plugin("not-created-yet", None)["spec"].clone(),
+    ] {
+        assert_silent(&update(&spec));
+    }
+}
+
+#[test]
+fn what_the_author_plainly_meant_is_admitted_with_a_warning() {
+    let annotate = |key: &str, value: &str| {
+        cnpg().update("Cluster", "orders", &annotated(json!({}), &json!({key: value})))
+    };
+    assert_warned(&annotate("cnpg.io/hibernation", "on"), "pauses");
+    assert_warned(&annotate("cnpg.io/fencedInstances", r#"["*"]"#), "fenced");
+    assert_warned(&annotate("cnpg.io/reconciliationLoop", "disabled"), "no failover");
+    assert_silent(&annotate("cnpg.io/hibernation", "off"));
+    assert_warned(&update(&json!({"instances": 1})), "with one member");
+    assert_warned(&cnpg().judge(&scale(&cnpg().get("Cluster", "orders"), 3, 1)), "with one member");
+    assert_warned(
+        &cnpg().update("ScheduledBackup", "nightly", &json!({"spec": {"suspend": true}})),
+        "without scheduled backups",
+    );
+    assert_warned(&cnpg().delete("ScheduledBackup", "nightly"), "without scheduled backups");
+    assert_silent(&cnpg().update(
+        "ScheduledBackup",
+        "nightly",
+        &json!({"spec": {"schedule": "0 0 3 * * *"}}),
+    ));
+}
+
+#[test]
+fn surprises_in_a_resource_are_denied() {
+    assert_denied(&update(&json!({"plugins": null})), "BackupsStopped");
+    assert_denied(
+        &update(&json!({"imageName": "ghcr.io/cloudnative-pg/postgresql:17.0"})),
+        "from version 16 to 17",
+    );
+    assert_denied(
+        &update(&json!({"affinity": {"nodeSelector": {"disk": "fast"}}})),
+        "MemberUnschedulable",
+    );
+    assert_denied(
+        &update(
+            &json!({"instances": 2, "postgresql": {"synchronous": {"method": "any", "number": 2}}}),
+        ),
+        "QuorumLost",
+    );
+}
+
+#[test]
+fn archive_of_another_database_is_denied_by_whichever_object_names_it() {
+    let copy = |fields: Value| {
+        merged(object(CNPG, "Cluster", "copy", &json!({"spec": {"instances": 1}})), &fields)
+    };
+    assert_silent(&cnpg().create(&copy(plugin("bucket", None))));
+    assert_denied(
+        &cnpg().create(&copy(plugin("bucket", Some("orders")))),
+        "which is the archive of Cluster shop/orders",
+    );
+
+    let world = cnpg().and(copy(plugin("own", Some("orders"))));
+    assert_denied(&world.create(&store("own", "s3://backups/")), "BackupArchiveShared");
+    assert_silent(&world.create(&store("own", "s3://copies")));
+    let world = world.and(store("own", "s3://copies"));
+    assert_denied(
+        &world.update("ObjectStore", "own", &store("own", "s3://backups")),
+        "BackupArchiveShared",
+    );
+    assert_denied(
+        &world.update("Cluster", "copy", &plugin("bucket", Some("orders"))),
+        "BackupArchiveShared",
+    );
+}
+
+#[test]
+fn schedules_inside_a_resource_are_compared_too() {
+    let old = example("own-schedules");
+    let update = |spec: Value| {
+        judge(
+            &declared(&old),
+            &request("UPDATE", &old, &merged(old.clone(), &json!({"spec": spec}))),
+        )
+    };
+    assert_denied(&update(json!({"backup": {"schedule": []}})), "BackupsStopped");
+    assert_denied(&update(json!({"backup": null})), "BackupsStopped");
+    assert_warned(
+        &update(json!({"backup": {"pitr": {"enabled": false}}})),
+        "ends point-in-time recovery",
+    );
+    assert_warned(&update(json!({"pause": true})), "pauses");
+}
+
+#[test]
+fn write_of_the_operator_is_silent() {
+    let world = cnpg();
+    let old = world.get("Cluster", "orders");
+    let new = merged(old.clone(), &json!({"spec": {"instances": 1, "plugins": null}}));
+    assert_silent(&world.judge(&by(
+        "system:serviceaccount:cnpg-system:cnpg-manager",
+        request("UPDATE", &old, &new),
+    )));
+}
+
+#[test]
+fn resource_that_takes_the_volume_away_is_denied() {
+    for (file, spec) in [
+        ("percona-xtradb", json!({"pxc": {"volumeSpec": {"emptyDir": {}}}})),
+        ("percona-mysql", json!({"mysql": {"volumeSpec": {"emptyDir": {}}}})),
+        (
+            "percona-mongodb",
+            json!({"replsets": [{"name": "rs0", "size": 3, "volumeSpec": {"emptyDir": {}}}]}),
+        ),
+        ("percona-mongodb", json!({"replsets": [{"name": "renamed", "size": 3}]})),
+        ("mariadb", json!({"storage": {"ephemeral": true}})),
+        ("zalando", json!({"volume": {"subPath": "pg"}})),
+    ] {
+        let old = example(file);
+        let new = merged(old.clone(), &json!({"spec": spec}));
+        assert_denied(&judge(&declared(&old), &request("UPDATE", &old, &new)), "DatabaseRemoved");
+    }
+}

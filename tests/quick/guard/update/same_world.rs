@@ -1,0 +1,167 @@
+//! Requests that leave the same world get the same answer, for every operator and profile.
+//!
+//! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
+
+use fastrand::Rng;
+use firebreak::inventory::{Inventory, Origin};
+use firebreak::judge::{Decision, Verdict};
+use firebreak::k8s::view::View;
+use firebreak::object::Object;
+use firebreak::policy::PolicySet;
+use serde_json::{Value, json};
+
+use super::{assert_silent, down, edition, scale};
+use crate::quick::guard::blast::worst_case::{cases, seeds};
+use crate::quick::guard::deletion::commits::Repository;
+use crate::quick::guard::deletion::world::{World, annotated, deletion, judge, merged, request};
+use crate::quick::model::inventory::shipped_profiles::worlds_by_profile;
+use crate::support::source::source;
+
+/// The example of each operator, and the JSON pointer to its number of members.
+pub(super) const OPERATORS: [(&str, &str); 9] = [
+    ("cloudnative-pg", "/spec/instances"),
+    ("crunchy", "/spec/instances/0/replicas"),
+    ("innodbcluster", "/spec/instances"),
+    ("mariadb", "/spec/replicas"),
+    ("percona-mongodb", "/spec/replsets/0/size"),
+    ("percona-mysql", "/spec/mysql/size"),
+    ("percona-postgresql", "/spec/instances/0/replicas"),
+    ("percona-xtradb", "/spec/pxc/size"),
+    ("zalando", "/spec/numberOfInstances"),
+];
+/// One case in this many is also committed, which starts Git and the binary.
+const COMMIT_EVERY: u64 = 16;
+
+pub(super) fn example(name: &str) -> Value {
+    let text = source(&format!("examples/databases/{name}.yaml")).text;
+    let document = firebreak::yaml::read(&text, usize::MAX).into_iter().next().unwrap().unwrap();
+    merged(document.value, &json!({"metadata": {"namespace": "shop"}}))
+}
+
+/// Returns the view of a resource that runs as it is written.
+pub(super) fn declared(resource: &Value) -> View {
+    let objects = [resource.clone(), edition()].map(|value| Object::new(value).unwrap());
+    View {
+        inventory: Inventory::from_objects(&objects, Origin::Manifests).into(),
+        policies: PolicySet::compile(&objects).unwrap().into(),
+    }
+}
+
+/// Returns the decision, and each effect that a verdict names, without the subject of its sentence.
+fn answer(verdict: &Verdict) -> (Decision, Vec<String>) {
+    let sentences =
+        verdict.violations.iter().map(|violation| &violation.message).chain(&verdict.warnings);
+    let effects = sentences.filter_map(|sentence| {
+        sentence.strip_prefix("the update ").or(sentence.strip_prefix("this "))
+    });
+    (verdict.decision, effects.map(str::to_owned).collect())
+}
+
+#[track_caller]
+fn assert_commit_agrees(old: &Value, new: &Value, world: Option<&World>, verdict: &Verdict) {
+    let repository = Repository::with(&[("policy.yaml", &edition()), ("apps/db.yaml", old)]);
+    let mut flags = Vec::new();
+    if let Some(world) = world {
+        repository
+            .write(".world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
+        flags.push("--world=.world.json");
+    }
+    let output = repository.write("apps/db.yaml", new).check(&flags);
+    let (decision, effects) = answer(verdict);
+    let text = output.out.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert_eq!(output.code, Some(i32::from(decision == Decision::Deny)), "{text}{}", output.err);
+    assert_eq!(text.matches("the commit ").count(), effects.len(), "{effects:?}: {text}");
+    for effect in effects {
+        assert!(text.contains(effect.trim_end_matches('…')), "{effect}: {text}");
+    }
+}
+
+#[test]
+fn scale_apply_deletion_and_commit_of_a_workload_agree_for_every_profile() {
+    let worlds: Vec<Vec<Object>> = worlds_by_profile().into_iter().flatten().collect();
+    let mut denied = 0;
+    // Each world is taken at least once.
+    for (seed, objects) in
+        seeds((cases() / 4).max(u64::try_from(worlds.len()).unwrap())).zip(worlds.iter().cycle())
+    {
+        let mut rng = Rng::with_seed(seed);
+        let mut world =
+            World(objects.iter().map(|object| object.value().clone()).chain([edition()]).collect());
+        for pod in world.0.iter_mut().filter(|object| object["kind"] == "Pod" && rng.u8(..10) == 0)
+        {
+            json_patch::merge(pod, &down());
+        }
+        let workloads: Vec<&Value> =
+            world.0.iter().filter(|object| object["kind"] == "StatefulSet").collect();
+        let Some(old) = rng.choice(workloads) else { continue };
+        let from = old["spec"]["replicas"].as_u64().unwrap();
+        let to = rng.u64(..=from + 1);
+        let new = merged(old.clone(), &json!({"spec": {"replicas": to}}));
+        let view = world.view();
+
+        let applied = judge(&view, &request("UPDATE", old, &new));
+        assert_eq!(answer(&judge(&view, &scale(old, from, to))), answer(&applied), "seed {seed}");
+        let deleted = judge(&view, &deletion(old));
+        // The deletion of a whole database also takes its name, which the guard on deletions weighs.
+        if to == 0
+            && deleted.headline.is_empty()
+            && !old["metadata"]["ownerReferences"][0].is_null()
+        {
+            assert_eq!(answer(&deleted), answer(&applied), "seed {seed}");
+        }
+        if seed % COMMIT_EVERY == 0 && from != to {
+            assert_commit_agrees(old, &new, Some(&world), &applied);
+        }
+        assert_silent(&judge(&view, &request("UPDATE", old, old)));
+        assert_silent(&judge(
+            &view,
+            &request("UPDATE", old, &annotated(old.clone(), &json!({"note": "new"}))),
+        ));
+        denied += usize::from(applied.decision == Decision::Deny);
+    }
+    assert!(denied > 0, "no case was denied, so none tested a denial");
+}
+
+#[test]
+fn scale_apply_and_commit_of_a_resource_agree_for_every_operator() {
+    for (file, pointer) in OPERATORS {
+        let old = example(file);
+        let view = declared(&old);
+        let from = old.pointer(pointer).unwrap().as_u64().unwrap();
+        assert_silent(&judge(&view, &request("UPDATE", &old, &old)));
+        for to in 1..=5 {
+            let mut new = old.clone();
+            *new.pointer_mut(pointer).unwrap() = json!(to);
+            let applied = judge(&view, &request("UPDATE", &old, &new));
+            assert_eq!(applied.decision, Decision::Allow, "{file}: {}", applied.explain());
+            assert_eq!(
+                applied.warnings.len(),
+                usize::from(to == 1),
+                "{file} to {to}: {:?}",
+                applied.warnings
+            );
+            // A Scale cannot reach into a list.
+            if !pointer.contains("/0/") {
+                assert_eq!(
+                    answer(&judge(&view, &scale(&old, from, to))),
+                    answer(&applied),
+                    "{file} to {to}"
+                );
+            }
+            if to == 1 {
+                assert_commit_agrees(&old, &new, None, &applied);
+            }
+        }
+    }
+}
+
+#[test]
+fn commit_that_starts_a_stopped_database_passes_the_gate() {
+    let running = super::stateful_set("postgresql", "postgres:16", 1).get("StatefulSet", "db");
+    let repository = Repository::with(&[(
+        "apps/db.yaml",
+        &merged(running.clone(), &json!({"spec": {"replicas": 0}})),
+    )]);
+    let output = repository.write("apps/db.yaml", &running).check(&["--edition=2027"]);
+    assert_eq!(output.code, Some(0), "{}", output.describe());
+}
