@@ -108,6 +108,7 @@ const TESTS: &[Test] = tests! {
         reservations_do_not_hold_up_ordinary_work;
     guard::maintenance::long: concurrent_removals_never_add_up_to_a_breach;
     guard::edition: short_policy_guards_chaos_maintenance_and_data;
+    guard::updates: every_kind_of_request_reaches_the_guard_on_updates;
     guard::overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;
     guard::deletions: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
         claim_stays_guarded_after_its_workload_is_gone;

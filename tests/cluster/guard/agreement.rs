@@ -41,7 +41,7 @@ pub(crate) fn example_guard() -> ValidatingWebhook {
 
 /// Runs `firebreak check` on all examples. Returns, by file, the decision and the reason and
 /// message of each violation.
-fn cli_verdicts() -> BTreeMap<String, (String, Vec<String>)> {
+fn cli_verdicts() -> BTreeMap<String, (String, Vec<[String; 2]>)> {
     let output = Command::new(firebreak())
         .current_dir(env!("CARGO_MANIFEST_DIR"))
         .args(["check", "examples", "--world", "examples/world", "--now", examples::NOW])
@@ -52,7 +52,7 @@ fn cli_verdicts() -> BTreeMap<String, (String, Vec<String>)> {
     let row = |result: &Value| {
         let violations = result["violations"].as_array().into_iter().flatten();
         let unexempted = violations.filter(|it| it["exemptedBy"].is_null());
-        let messages = unexempted.flat_map(|it| [text(&it["reason"]), text(&it["message"])]);
+        let messages = unexempted.map(|it| [text(&it["reason"]), text(&it["message"])]);
         let decision = text(&result["decision"]);
         (text(&result["source"]["file"]), (decision, messages.collect()))
     };
@@ -90,7 +90,7 @@ fn mismatch(
     cluster: &TestCluster,
     file: &str,
     decision: &str,
-    messages: &[String],
+    violations: &[[String; 2]],
 ) -> Option<String> {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(file);
     let create = ["create", "--dry-run=server", "-f", path.to_str().unwrap()];
@@ -100,12 +100,24 @@ fn mismatch(
     if REJECTED_BY_API_SERVER.iter().any(is_rejected) {
         return None;
     }
-    let missing = |line: &&String| denied && !output.stderr.contains(*line);
-    let missing: Vec<&String> = messages.iter().filter(missing).collect();
+    let missing: Vec<&[String; 2]> = violations
+        .iter()
+        .filter(|[reason, message]| denied && !is_reported(reason, message, &output.stderr))
+        .collect();
     let agrees = denied == (decision == "Deny") && missing.is_empty();
     (!agrees).then(|| {
         format!("{file}: {decision}, missing from the denial: {missing:?}\n{}", output.describe())
     })
+}
+
+/// Whether a denial has a violation. It counts those of a limit that many workloads violate, and gives examples.
+fn is_reported(reason: &str, message: &str, denial: &str) -> bool {
+    let counts_them = |line: &str| {
+        line.trim_start().starts_with(reason)
+            && line.contains(": violated ")
+            && line.ends_with("for example:")
+    };
+    denial.contains(reason) && (denial.contains(message) || denial.lines().any(counts_them))
 }
 
 fn text(value: &Value) -> String {

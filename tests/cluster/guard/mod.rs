@@ -13,3 +13,4 @@ pub(crate) mod long;
 pub(crate) mod maintenance;
 pub(crate) mod overrides;
 pub(crate) mod reservations;
+pub(crate) mod updates;

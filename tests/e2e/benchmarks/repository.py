@@ -25,7 +25,7 @@ def write(path: Path, content: Object) -> None:
     path.write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in content.items()))
 
 
-def least_cpu(directory: Path, arguments: list[str], repeats: int, expected: str = "/kill is ") -> float:
+def least_cpu(directory: Path, arguments: list[str], repeats: int, expected: str = "/kill ") -> float:
     command = [str(current()), "check", *arguments]
     times = []
     for _ in range(repeats):

@@ -31,6 +31,8 @@ KILLS = Check(
     2,
 )
 PROFILE = Check("e2e/long/test_profiles.py::test_profile_protects_the_redis_master_through_a_failover", 2)
+UPDATES = Check("e2e/long/test_updates.py::test_postgres_is_harmed_by_each_update_that_is_denied", 2)
+SCALE_DOWN = Check("e2e/long/test_updates.py::test_etcd_survives_a_scale_down_only_by_the_printed_steps", 1)
 UPGRADE_DURING_A_RUN = Check("e2e/long/test_installation.py::test_runs_survive_an_upgrade_and_a_rollback", 7)
 UPGRADE_WITH_HISTORY = Check(
     "e2e/long/test_installation.py::test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback", 4
@@ -70,6 +72,7 @@ CLAIMS = [
         "It denies the deletion of a database, its namespace or its CRD, until you confirm it",
         [QUICK_START, UNDELETE_CRD],
     ),
+    Claim("It denies the update that takes a quorum, a volume or the backups", [SCALE_DOWN, UPDATES]),
     Claim("`firebreak undelete` brings a deleted database back", [QUICK_START, UNDELETE_CRD]),
     Claim("A database without backups gets your defaults, and a drill restores them", [FIRST_BACKUP]),
     Claim("confirms that the fault happened, and measures what clients saw", [FAILOVER]),
@@ -79,7 +82,7 @@ CLAIMS = [
     Claim("It knows the primary and the quorum of the common operators and charts", [QUICK_START, KILLS]),
     Claim("For another system, write a profile of ten lines", [PROFILE]),
     Claim("It understands Chaos Mesh, Litmus, Argo Workflows", [FLUX, LITMUS, ARGO_WORKFLOWS]),
-    Claim("deletions are allowed. Kept volumes outlive them", [UNDELETE_AFTER_OUTAGE]),
+    Claim("deletions are allowed. Kept volumes outlive a deletion", [UNDELETE_AFTER_OUTAGE]),
     Claim(
         "open runs continue under the new leader. If something goes wrong, roll back",
         [UPGRADE_DURING_A_RUN, UPGRADE_WITH_HISTORY],

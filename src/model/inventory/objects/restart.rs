@@ -55,7 +55,7 @@ impl Placing {
     }
 
     pub(crate) fn of_template(template: &Value) -> Self {
-        Self { needs: PodNeeds::read(template), spread: SpreadRule::from_pod(template) }
+        Self { needs: PodNeeds::of_template(template), spread: SpreadRule::from_pod(template) }
     }
 
     /// Applies what an update changes. A pod has more than its template, because operators and admission add to it.

@@ -93,9 +93,19 @@ pub(crate) struct PodNeeds {
 }
 
 impl PodNeeds {
+    /// Reads a template as it was written. The API server copies a limit to a request that is not set, but only in a pod.
+    pub(crate) fn of_template(template: &Value) -> Self {
+        let requests = requests(&template["spec"], |resources| {
+            let limits = Amounts::read(&resources["limits"], Amounts::default());
+            Amounts::read(&resources["requests"], limits)
+        });
+        Self { requests, ..Self::read(template) }
+    }
+
     pub(crate) fn read(pod: &Value) -> Self {
         let spec = &pod["spec"];
-        let requests = requests(spec);
+        let requests =
+            requests(spec, |resources| Amounts::read(&resources["requests"], Amounts::default()));
         // Such a pod never moves, and has an affinity for its node, which would defeat interning.
         if list(pod, "/metadata/ownerReferences").iter().any(|owner| owner["kind"] == "DaemonSet") {
             return Self { requests, ..Self::default() };
@@ -123,12 +133,8 @@ impl PodNeeds {
 }
 
 /// Returns what a pod requests: its containers and sidecars together, or its largest init container.
-fn requests(spec: &Value) -> Amounts {
-    // The API server copies a limit to a request that is not set.
-    let of = |part: &Value| {
-        let limits = Amounts::read(&part["resources"]["limits"], Amounts::default());
-        Amounts::read(&part["resources"]["requests"], limits)
-    };
+fn requests(spec: &Value, read: fn(&Value) -> Amounts) -> Amounts {
+    let of = |part: &Value| read(&part["resources"]);
     let (sidecars, init): (Vec<&Value>, Vec<&Value>) = list(spec, "/initContainers")
         .iter()
         .partition(|container| container["restartPolicy"] == "Always");
