@@ -2035,6 +2035,15 @@ spec:
                     description: Labels and their required values.
                     type: object
                 type: object
+              startRule:
+                description: >-
+                  How its members start again after all have stopped. Without a rule, `undelete`
+                  starts no member of several.
+                enum:
+                - Together
+                - PrimaryFirst
+                - null
+                type: string
               synchronous:
                 description: >-
                   CEL expression for the number of standbys that must confirm a commit, or `null`
@@ -6279,7 +6288,9 @@ spec:
                     description: Kind of its resource.
                     type: string
                   leftOut:
-                    description: The fields that were left out of those, because they may hold a credential.
+                    description: >-
+                      The fields that were left out of its manifests, because they may hold a
+                      credential.
                     items:
                       type: string
                     type: array
@@ -6308,9 +6319,36 @@ spec:
                       True if firebreak watched it until it was gone, and saw no later change of the
                       primary.
                     type: boolean
+                  removed:
+                    description: >-
+                      The objects around it that were deleted in the last day. Tools delete them
+                      before the database, even if that is denied.
+                    items:
+                      description: An object that belonged to a database.
+                      properties:
+                        manifest:
+                          description: The object, as JSON.
+                          type: string
+                        time:
+                          description: Time at which firebreak found that it is gone.
+                          format: date-time
+                          maxLength: 40
+                          type: string
+                      required:
+                      - manifest
+                      - time
+                      type: object
+                    type: array
                   restored:
                     description: True if another database has taken over its data.
                     type: boolean
+                  startRule:
+                    description: The rule of its DatabaseProfile for the start of its members.
+                    enum:
+                    - Together
+                    - PrimaryFirst
+                    - null
+                    type: string
                   uid:
                     description: UID of its resource.
                     type: string

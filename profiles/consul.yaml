@@ -4,6 +4,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile
 metadata: {name: consul}
 spec:
+  startRule: Together
   members:
     matchLabels: {app: consul}
   # Clients, gateways and the injector have the same label.

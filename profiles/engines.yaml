@@ -23,8 +23,13 @@
 # twoPartMajors
 #              its major versions have two numbers, such as 8.4
 # noDowngrade  an earlier minor version cannot read the files of a later one
+# startsTogether
+#              after all members have stopped, they find the newest data by themselves
+# startStep    what a user must do to start it on its old volumes
+# resetPassword
+#              how to set new passwords in its data without knowing the old ones
 #
-# An engine inherits its components, its peer ports and the last six facts from one whose name it starts with.
+# An engine inherits its components, its peer ports and the last nine facts from one whose name it starts with.
 cassandra:
   names: [cassandra]
   ports: [9042]
@@ -32,12 +37,14 @@ cassandra:
   clientPort: 9042
   peerPorts: [7000, 7001]
   removeMember: "run `nodetool decommission` in {pod}"
+  startsTogether: true
 chroma: {names: [chroma, chromadb]}
 clickhouse:
   names: [clickhouse, clickhouse-server]
   nested: {keeper: clickhouse-keeper}
   clientPort: 8123
   peerPorts: [9009, 9000, 9010]
+  startsTogether: true
 clickhouse-keeper:
   names: [clickhouse-keeper]
   clientPort: 9181
@@ -50,7 +57,12 @@ cockroachdb:
   clientPort: 26257
   peerPorts: [26257, 26258]
   removeMember: "run `cockroach node decommission` for {pod}"
-couchdb: {names: [couchdb], clientPort: 5984, peerPorts: [4369, 9100]}
+  startsTogether: true
+couchdb:
+  names: [couchdb]
+  clientPort: 5984
+  peerPorts: [4369, 9100]
+  startsTogether: true
 elasticsearch:
   names: [elasticsearch]
   replication: Sharded
@@ -61,6 +73,7 @@ elasticsearch:
   removeMember: "exclude {pod} from shard allocation and from voting"
   majorVersions: true
   noDowngrade: true
+  startsTogether: true
 etcd:
   names: [etcd]
   ports: [2379]
@@ -69,6 +82,7 @@ etcd:
   dataVariable: ETCD_DATA_DIR
   removeMember: "run `etcdctl member remove` with the ID that `etcdctl member list` shows for {pod}"
   noDowngrade: true
+  startsTogether: true
 kafka:
   names: [cp-kafka, kafka]
   replication: Sharded
@@ -77,6 +91,11 @@ kafka:
   clientPort: 9092
   peerPorts: [9092, 9090, 9091, 9093, 9094]
   removeMember: "reassign the partitions of {pod}"
+  startsTogether: true
+  startStep: >-
+    With Strimzi, first create its KafkaNodePools, KafkaTopics and KafkaUsers, or the operator deletes those that it does not find. Create the Kafka
+    with the annotation `strimzi.io/pause-reconciliation: "true"`, set its `status.clusterId` to the `cluster.id` in meta.properties on a volume,
+    and then remove the annotation.
 mariadb:
   names: [mariadb]
   replication: PrimaryReplica
@@ -86,13 +105,21 @@ mariadb:
   majorVersions: true
   twoPartMajors: true
   noDowngrade: true
-mariadb-galera: {names: [mariadb-galera]}
+  resetPassword: &mysql-reset >-
+    start the server once with `--init-file`, and a file that has `ALTER USER 'NAME'@'HOST' IDENTIFIED BY 'PASSWORD';` for each user
+mariadb-galera:
+  names: [mariadb-galera]
+  startStep: &galera-step >-
+    Galera must be bootstrapped from one member. Read grastate.dat on each volume, and take the member with `safe_to_bootstrap: 1`, or else the one with
+    the highest `seqno`; `mysqld --wsrep-recover` prints that if the file has -1. Set `safe_to_bootstrap: 1` there, and start it with
+    `--wsrep-new-cluster`, which Bitnami's chart does through `galera.bootstrap`. Then start the others.
 minio:
   names: [minio]
   replication: Sharded
   clientPort: 9000
   peerPorts: [9000]
   removeMember: "decommission the whole pool of {pod}, because a pool cannot shrink"
+  startsTogether: true
 mongodb:
   electsPrimary: true
   names: [mongo, mongodb, mongodb-community-server, mongodb-enterprise-server, mongodb-sharded, percona-server-mongodb]
@@ -105,6 +132,8 @@ mongodb:
   majorVersions: true
   twoPartMajors: true
   noDowngrade: true
+  startsTogether: true
+  resetPassword: start one member without `--auth`, `--keyFile` and `--replSet`, and run `db.changeUserPassword()` for each user
 mssql:
   names: [azure-sql-edge, mssql, mssql-linux, mssql-server, mssql-server-linux, mssql/rhel/server, mssql/server, sqlserver]
   ports: [1433]
@@ -119,8 +148,16 @@ mysql:
   majorVersions: true
   twoPartMajors: true
   noDowngrade: true
-mysql-group-replication: {names: [mysql-group-replication], electsPrimary: true}
-neo4j: {names: [neo4j], clientPort: 7687, peerPorts: [7000, 5000, 6000]}
+  resetPassword: *mysql-reset
+mysql-group-replication:
+  names: [mysql-group-replication]
+  electsPrimary: true
+  startStep: Bootstrap the group from the member whose `gtid_executed` includes that of all others, and then let those join.
+neo4j:
+  names: [neo4j]
+  clientPort: 7687
+  peerPorts: [7000, 5000, 6000]
+  startsTogether: true
 opensearch:
   names: [opensearch]
   replication: Sharded
@@ -131,12 +168,16 @@ opensearch:
   removeMember: "exclude {pod} from shard allocation and from voting"
   majorVersions: true
   noDowngrade: true
+  startsTogether: true
 # Any other name that starts with `percona-`.
 percona:
   clientPort: 3306
   peerPorts: *mysql-peers
   leavesQuorum: true
-percona-xtradb-cluster: {names: [percona-xtradb-cluster]}
+  resetPassword: *mysql-reset
+percona-xtradb-cluster:
+  names: [percona-xtradb-cluster]
+  startStep: *galera-step
 postgresql:
   names: [percona-postgresql, pgvector, postgis, postgres, postgresql, spilo, timescaledb, timescaledb-ha]
   ports: [5432]
@@ -145,8 +186,13 @@ postgresql:
   peerPorts: [5432]
   dataVariable: PGDATA
   majorVersions: true
+  resetPassword: "run `ALTER ROLE NAME PASSWORD '...'` for each role, with psql in the primary's pod; if that asks for a password, first set `trust` for local connections in pg_hba.conf"
 postgresql-ha: {names: [postgresql-ha, postgresql-repmgr], electsPrimary: true, voters: [witness], sharedQuorum: [postgresql, witness]}
-qdrant: {names: [qdrant], clientPort: 6333, peerPorts: [6335]}
+qdrant:
+  names: [qdrant]
+  clientPort: 6333
+  peerPorts: [6335]
+  startsTogether: true
 rabbitmq:
   names: [rabbitmq]
   replication: Sharded
@@ -165,6 +211,7 @@ redis-cluster:
   replication: Sharded
   electsPrimary: true
   removeMember: "move the slots of {pod} to others, and run `redis-cli --cluster del-node`"
+  startsTogether: true
 redis-sentinel: {names: [redis-sentinel, valkey-sentinel]}
 scylla:
   names: [scylla]
@@ -172,6 +219,7 @@ scylla:
   clientPort: 9042
   peerPorts: [7000, 7001]
   removeMember: "run `nodetool decommission` in {pod}"
+  startsTogether: true
 tidb:
   names: [tidb, tidb-cluster]
   auxiliary: [discovery, drainer, monitor, pump, ticdc]
@@ -181,28 +229,36 @@ tidb-pd:
   clientPort: 2379
   peerPorts: [2380]
   removeMember: "run `pd-ctl member delete name {pod}`"
+  startsTogether: true
 tikv:
   names: [tikv]
   replication: Sharded
   clientPort: 20160
   peerPorts: [20160]
   removeMember: "run `pd-ctl store delete` for {pod}"
+  startsTogether: true
 valkey: {names: [valkey], replication: PrimaryReplica, nested: {sentinel: redis-sentinel}, clientPort: 6379, peerPorts: *redis-peers}
 valkey-cluster:
   names: [valkey-cluster]
   replication: Sharded
   electsPrimary: true
   removeMember: "move the slots of {pod} to others, and run `valkey-cli --cluster del-node`"
+  startsTogether: true
 vitess:
   names: [vitess, vttablet]
   replication: Sharded
   hasPrimary: true
   auxiliary: [vtadmin, vtctld, vtgate, vtorc]
   nested: {etcd: etcd}
-weaviate: {names: [weaviate], clientPort: 8080, peerPorts: [8300, 7000, 7001]}
+weaviate:
+  names: [weaviate]
+  clientPort: 8080
+  peerPorts: [8300, 7000, 7001]
+  startsTogether: true
 zookeeper:
   names: [cp-zookeeper, zookeeper]
   clientPort: 2181
   peerPorts: [2888, 3888]
   removeMember: "take {pod} out of the list of servers in the pod template, in the same update"
   listsMembers: true
+  startsTogether: true

@@ -5,6 +5,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile
 metadata: {name: nats}
 spec:
+  startRule: Together
   members:
     matchLabels: {app.kubernetes.io/name: nats}
     matchExpressions: [{key: app.kubernetes.io/component, operator: NotIn, values: [nats-box, test-request-reply]}]

@@ -5,6 +5,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile
 metadata: {name: openbao}
 spec:
+  startRule: Together
   members:
     matchLabels: {app.kubernetes.io/name: openbao}
     matchExpressions: [{key: app.kubernetes.io/component, operator: NotIn, values: [csi-provider, injector]}]

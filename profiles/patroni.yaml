@@ -25,5 +25,7 @@ spec:
       || !pod.annotations.status.matches('"(nofailover|pause)": ?"?(true|True)|"failover_priority": ?"?[-0]')
   quorum: [{atLeast: 1}]
   needsApiServer: true
+  # Without its state in the namespace, Patroni lets the first member lead, however far it is behind.
+  startRule: PrimaryFirst
   assumptions:
     - text: synchronous_mode_strict is off, so the primary takes writes without a standby

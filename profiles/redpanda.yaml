@@ -5,6 +5,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile
 metadata: {name: redpanda}
 spec:
+  startRule: Together
   members:
     matchLabels: {app.kubernetes.io/name: redpanda}
   requireOneOf: [{owner: StatefulSet}]

@@ -5,6 +5,7 @@ apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile
 metadata: {name: yugabytedb}
 spec:
+  startRule: Together
   members:
     matchExpressions: [{key: app, operator: In, values: [yb-master, yb-tserver]}]
   requireOneOf: [{owner: StatefulSet}]

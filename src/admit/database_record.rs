@@ -14,18 +14,13 @@ use crate::api::history::deletion::RecordedBackup;
 use crate::base::object::Object;
 use crate::guard::deletion;
 use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
-use crate::model::assessment::Assessment;
+use crate::model::assessment::{Assessment, Primary};
 use crate::model::inventory::{
-    DatabaseData, DatabaseIdentity, Group, GroupId, Inventory, SharedStr, Writer,
+    DatabaseData, DatabaseIdentity, Group, GroupId, Inventory, SharedStr,
 };
 use crate::operators::{BackupPlugin, Undelete};
 use crate::run::restore::fields::{merged, pick};
 use crate::run::restore::portable;
-
-/// Returns the labels with which operators tie claims and pods to a member.
-fn member_labels() -> impl Iterator<Item = &'static str> {
-    Undelete::all().map(|undelete| undelete.member_label)
-}
 
 /// The database of one resource, which may have several units.
 pub(crate) struct Recordable<'v> {
@@ -36,13 +31,6 @@ pub(crate) struct Recordable<'v> {
     units: Vec<GroupId>,
     pub(crate) is_guarded: bool,
     pub(crate) keeps_volumes: bool,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub(crate) enum Primary {
-    Settled(String),
-    Changing,
-    Unknown,
 }
 
 impl<'v> Recordable<'v> {
@@ -93,31 +81,8 @@ impl<'v> Recordable<'v> {
     }
 
     pub(crate) fn primary(&self) -> Primary {
-        if let Some(resource) = self.cached_resource()
-            && let Some(settled) =
-                Undelete::of_resource(resource).and_then(|own| own.settled_primary)
-        {
-            return settled(resource)
-                .map_or(Primary::Changing, |name| Primary::Settled(name.to_owned()));
-        }
-        let Some(Writer::Known(primaries)) =
-            self.group.database.as_ref().map(|database| &database.writer)
-        else {
-            return Primary::Unknown;
-        };
-        match primaries[..] {
-            [] => Primary::Unknown,
-            [only] => {
-                let pod = self.inventory.pod(only);
-                Primary::Settled(
-                    member_labels()
-                        .find_map(|key| pod.labels.get(key))
-                        .unwrap_or(&pod.name)
-                        .to_owned(),
-                )
-            }
-            _ => Primary::Changing,
-        }
+        Assessment::lasting(self.inventory, self.group)
+            .map_or(Primary::Unknown, Assessment::recorded_primary)
     }
 
     pub(crate) fn has_all_members(&self) -> bool {
@@ -141,7 +106,13 @@ impl<'v> Recordable<'v> {
         let backups = Assessment::of_data(self.inventory, self.group, now).map(|own| {
             (own.backed_up_at(), own.schedules().map(|schedule| &schedule.cron).collect::<Vec<_>>())
         });
-        let stores: Vec<_> = self.stores().map(Object::generation).collect();
+        let companions =
+            self.inventory.definition(self.units[0]).into_iter().flat_map(|own| &own.companions);
+        let around = self.stores().chain(companions.map(AsRef::as_ref));
+        let around: Vec<_> =
+            around.map(|object| (&object.reference().name, object.generation())).collect();
+        let services: Vec<_> =
+            self.inventory.services_of(namespace, &self.group.members).into_iter().collect();
         (
             self.data.generation,
             self.primary(),
@@ -151,7 +122,8 @@ impl<'v> Recordable<'v> {
             metadata,
             self.inventory.namespace(namespace).map(|own| &own.labels),
             backups,
-            stores,
+            around,
+            services,
         )
     }
 
@@ -222,6 +194,7 @@ impl<'v> Recordable<'v> {
                     Some(((*key).to_owned(), self.group.annotations.get(key)?.to_owned()))
                 })
                 .collect(),
+            start_rule: self.group.profile().and_then(|facts| facts.profile.start_rule),
             volumes,
             manifests,
             left_out,
@@ -233,17 +206,19 @@ impl<'v> Recordable<'v> {
     pub(crate) fn volume(&self, claim: &Object, volume: Option<&Object>) -> RecordedVolume {
         let name = &claim.reference().name;
         let is_repository = self.data.repositories.iter().any(|own| own == name);
-        let mounted_by =
-            self.data.volumes.iter().find(|own| own.claim == *name).and_then(|own| own.member);
-        let member = member_labels()
-            .find_map(|key| claim.label(key))
-            .or(mounted_by.map(|pod| self.inventory.pod(pod).name.as_str()));
+        let mut volumes = self
+            .units
+            .iter()
+            .filter_map(|id| self.inventory.data(*id))
+            .flat_map(|data| &data.volumes);
+        let member =
+            volumes.find(|own| own.claim == *name).map_or(name.as_str(), |own| &own.member_name);
         RecordedVolume {
             claim: name.clone(),
             claim_uid: claim.uid().unwrap_or_default().to_owned(),
             volume: volume.map(|own| own.reference().name.clone()).unwrap_or_default(),
             disk: volume.map(portable::disk_of).unwrap_or_default(),
-            member: if is_repository { "" } else { member.unwrap_or(name) }.to_owned(),
+            member: if is_repository { "" } else { member }.to_owned(),
             retained: volume.is_some_and(|own| {
                 own.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain"
             }),
@@ -253,7 +228,7 @@ impl<'v> Recordable<'v> {
 }
 
 /// Returns what a pod needs to read the files of a member.
-fn pod_settings(spec: &Value) -> Value {
+pub(crate) fn pod_settings(spec: &Value) -> Value {
     let container =
         pick(&spec["containers"][0], &["image", "imagePullPolicy", "resources", "securityContext"]);
     merged(

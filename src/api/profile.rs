@@ -220,6 +220,15 @@ struct AddedProfileFields {
     variables: Vec<ProfileVariableSpec>,
     /// Selects the pods of the operator, in any namespace, if no standby is promoted without it.
     failover_by: Option<Selector>,
+    /// How its members start again after all have stopped. Without a rule, `undelete` starts no member of several.
+    start_rule: Option<ProfileStartRule>,
+}
+
+/// `Together` if the members find the newest data by themselves. `PrimaryFirst` if the first one to start leads.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub(crate) enum ProfileStartRule {
+    Together,
+    PrimaryFirst,
 }
 
 /// A named value.

@@ -115,6 +115,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     (
         "fastrand",
         &[
+            "src/cli/commands/undelete/tests.rs",
             "src/cli/inputs/repository/scratch.rs",
             "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",

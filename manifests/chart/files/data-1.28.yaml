@@ -761,6 +761,29 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchPolicy: Equivalent
+  name: update.volume.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - persistentvolumes
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
   name: create.resource.firebreak.dev
   rules:
   - apiGroups:

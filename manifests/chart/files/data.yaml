@@ -779,6 +779,35 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
+  - expression: >-
+      has(oldObject.metadata.annotations) && 'firebreak.dev/first-reclaim-policy' in
+      oldObject.metadata.annotations && oldObject.spec.persistentVolumeReclaimPolicy ==
+      'Retain' && object.spec.persistentVolumeReclaimPolicy != 'Retain'
+    name: frees-a-kept-volume
+  matchPolicy: Equivalent
+  name: update.volume.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - persistentvolumes
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
   - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
     name: not-the-cluster-itself
   matchPolicy: Equivalent

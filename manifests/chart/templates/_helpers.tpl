@@ -67,7 +67,7 @@ app.kubernetes.io/part-of: firebreak
 {{- $_ := set . "timeoutSeconds" (int .timeoutSeconds) -}}
 {{- end -}}
 {{/* Without match conditions, these would also hold up the garbage collector. */}}
-{{- if and .matchConditions (has .name (list "delete.data.firebreak.dev" "update.data.firebreak.dev" "create.restore.firebreak.dev")) -}}
+{{- if and .matchConditions (has .name (list "delete.data.firebreak.dev" "update.data.firebreak.dev" "update.volume.firebreak.dev" "create.restore.firebreak.dev")) -}}
 {{- $_ := set . "failurePolicy" ($values.webhooks.dataFailurePolicy | default "Ignore") -}}
 {{- end -}}
 {{- if or (hasSuffix ".resource.firebreak.dev" .name) (hasPrefix "sign." .name) -}}

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::deletion::{DeletionRecord, RecordedBackup};
 use crate::api::common::values::Rfc3339Time;
+use crate::api::profile::ProfileStartRule;
 use crate::base::object::{Object, ObjectRef, group_version};
 
 /// One database, from its creation to its deletion. It holds names of Secrets, and no secret.
@@ -43,6 +44,9 @@ pub(crate) struct DatabaseRecord {
     /// True if firebreak watched it until it was gone, and saw no later change of the primary.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) primary_is_final: bool,
+    /// The rule of its DatabaseProfile for the start of its members.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) start_rule: Option<ProfileStartRule>,
     /// The annotations with which its loss was confirmed.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub(crate) confirmation: BTreeMap<String, String>,
@@ -52,7 +56,10 @@ pub(crate) struct DatabaseRecord {
     /// Its Namespace, its resource and the objects around that, each as JSON.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) manifests: Vec<String>,
-    /// The fields that were left out of those, because they may hold a credential.
+    /// The objects around it that were deleted in the last day. Tools delete them before the database, even if that is denied.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) removed: Vec<RemovedObject>,
+    /// The fields that were left out of its manifests, because they may hold a credential.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) left_out: Vec<String>,
     /// The resource of an operator that has to create its workloads again.
@@ -67,6 +74,21 @@ pub(crate) struct DatabaseRecord {
     /// The objects whose deletion would delete that backup, each as `GROUP/KIND/NAME`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) backup_holders: Vec<String>,
+}
+
+/// An object that belonged to a database.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct RemovedObject {
+    /// Time at which firebreak found that it is gone.
+    pub(crate) time: Rfc3339Time,
+    /// The object, as JSON.
+    pub(crate) manifest: String,
+}
+
+impl RemovedObject {
+    pub(crate) fn object(&self) -> Option<Object> {
+        objects(std::slice::from_ref(&self.manifest)).next()
+    }
 }
 
 /// A claim of a database, and its volume.

@@ -98,7 +98,7 @@ impl DeletionRecord {
         } else {
             format!("{user} was allowed to {request}, which {effect}.")
         }];
-        lines.extend(self.data_kept.then(|| format!("Its volumes have newer data than any backup: `firebreak undelete {namespace}/{name}` binds them again.")));
+        lines.extend(self.data_kept.then(|| format!("Its volumes have newer data than any backup: `firebreak undelete {namespace}/{name}` says what they give back.")));
         let list = |label: &str, names: &[String]| {
             (!names.is_empty()).then(|| format!("{label}: {}", names.join(", ")))
         };

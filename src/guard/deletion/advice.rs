@@ -206,6 +206,13 @@ pub(super) fn aftermath(request: &Request) -> Option<String> {
              helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')"
         ));
     }
+    let is_database = DatabaseOperator::of_resource(old).is_some() || old.is("apps", "StatefulSet");
+    let is_from_file = old.annotation("kubectl.kubernetes.io/last-applied-configuration").is_some();
+    if is_database && is_from_file && old.controller().is_none() && !request.dry_run {
+        return Some(
+            "if this is `kubectl delete -f`, the file's other objects are already gone, such as its poolers, schedules and Secrets; to keep the database, apply the file again".to_owned(),
+        );
+    }
     let is_part = ["PersistentVolumeClaim", "StatefulSet"].contains(&request.target.kind.as_str());
     (is_part && old.controller().is_some() && user.as_service_account().is_some()).then(|| {
         format!(

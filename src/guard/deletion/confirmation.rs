@@ -73,6 +73,16 @@ impl Confirmation {
         confirmation
     }
 
+    /// Reads it from a volume whose database is gone, so that any name confirms it.
+    pub(super) fn of_volume(volume: &Object) -> Self {
+        Self {
+            is_given: names(volume.annotation(CONFIRM)).next().is_some(),
+            users: recorded_users(volume.annotation(CONFIRMED_BY)),
+            time: volume.annotation(CONFIRMED_AT).and_then(|time| time.parse().ok()),
+            is_for_predecessor: false,
+        }
+    }
+
     /// Returns the people who have agreed, including the sender of the request. A ServiceAccount is no
     /// person, because whoever wrote a commit may also have written its confirmation.
     pub(super) fn people<'a>(&'a self, sender: &'a User) -> BTreeSet<&'a str> {

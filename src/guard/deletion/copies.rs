@@ -2,7 +2,7 @@
 
 use super::{DataLoss, Effect, Guarded};
 use crate::model::assessment::{Assessment, CopyLoss, Loss};
-use crate::model::inventory::{ClaimState, DataVolume, PodId};
+use crate::model::inventory::{ClaimState, DataVolume, Keeping, PodId};
 
 /// Why members lose their volumes.
 #[derive(Clone, Copy, PartialEq)]
@@ -42,6 +42,22 @@ impl<'i> Guarded<'i> {
         let deleted: Vec<&DataVolume> = holding().filter(|volume| is_deleted(volume)).collect();
         let volumes: Vec<&DataVolume> =
             deleted.iter().copied().filter(|volume| volume.retained_as.is_none()).collect();
+        let has_lasting_volume = volumes.len() < holding().count()
+            || volumes
+                .iter()
+                .any(|volume| matches!(volume.keeping, Keeping::Kept | Keeping::Terminating));
+        let way_back = event.filter(|_| has_lasting_volume).and_then(|loss| {
+            Assessment::lasting(self.inventory, self.group)?.way_back(loss, &is_deleted)
+        });
+        // Volumes without their key are no kept data.
+        if way_back.as_ref().is_some_and(|way| way.lost_key().is_some()) {
+            return DataLoss {
+                volumes: holding().collect(),
+                event,
+                way_back,
+                ..self.loss(Effect::AllData)
+            };
+        }
         let effect = if volumes.is_empty() {
             if event.is_some() || !deleted.is_empty() { Effect::Kept } else { Effect::SpareCopy }
         } else if volumes.len() == holding().count() {
@@ -49,7 +65,7 @@ impl<'i> Guarded<'i> {
         } else {
             self.partial_effect(&volumes, cause)
         };
-        DataLoss { volumes, event, ..self.loss(effect) }
+        DataLoss { volumes, event, way_back, ..self.loss(effect) }
     }
 
     fn partial_effect(self, destroyed: &[&DataVolume], cause: Cause) -> Effect {

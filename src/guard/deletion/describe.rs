@@ -79,6 +79,11 @@ impl DataLoss<'_> {
         } else {
             volume_list(&self.volumes)
         };
+        if let Some(key) = self.lost_key() {
+            return format!(
+                "makes all data of {group} unreadable, because {key} goes too: {volumes}"
+            );
+        }
         match &self.effect {
             Effect::Kept => self.describe_kept(),
             Effect::SpareCopy if self.volumes.is_empty() => format!("destroys no data of {group}"),

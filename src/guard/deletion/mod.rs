@@ -11,6 +11,8 @@ mod describe;
 mod advice;
 mod verdict;
 mod unseen;
+mod freeing;
+mod promise;
 
 use std::borrow::Cow;
 
@@ -20,15 +22,16 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::PolicySet;
-use crate::model::assessment::Loss;
+use crate::model::assessment::{Loss, WayBack};
 use crate::model::inventory::owner_kinds;
 use crate::model::inventory::{
-    DataVolume, DatabaseData, Group, GroupId, Inventory, Keeping, Namespace, Origin, Owner,
+    DataVolume, DatabaseData, Group, GroupId, Inventory, Keeping, Namespace, Need, Origin, Owner,
     RESTORE_DRILL_LABEL, SCRATCH_PREFIX,
 };
 use crate::operators::DatabaseOperator;
 pub(crate) use advice::annotate;
 pub(crate) use describe::{name_list, subject};
+pub(crate) use promise::saved_file;
 pub(crate) use removal::orphans;
 pub(crate) use verdict::backup_gap;
 pub(crate) use writes::ordinals;
@@ -57,6 +60,8 @@ pub(crate) struct DataLoss<'i> {
     pub(crate) volumes: Vec<&'i DataVolume>,
     /// The event that a backup has to outlive, if the database itself goes.
     pub(crate) event: Option<Loss>,
+    /// How it would come back from its volumes after that event, if any of them are retained or stay.
+    pub(crate) way_back: Option<WayBack>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -79,10 +84,16 @@ pub(crate) enum Effect {
 }
 
 impl DataLoss<'_> {
-    /// Whether `undelete` could undo it. That is never a reason to allow it.
+    /// Whether the data stays in volumes that firebreak keeps. That is never a reason to allow it.
     pub(crate) fn is_kept_by_firebreak(&self) -> bool {
         !self.volumes.is_empty()
             && self.volumes.iter().all(|volume| volume.keeping == Keeping::Kept)
+            && self.lost_key().is_none()
+    }
+
+    /// Returns the key of its volumes, if that goes too.
+    fn lost_key(&self) -> Option<&Need> {
+        self.way_back.as_ref()?.lost_key()
     }
 
     /// Whether a policy requires a backup or a confirmation for it.
@@ -143,7 +154,7 @@ impl<'i> Guarded<'i> {
 
     fn loss(self, effect: Effect) -> DataLoss<'i> {
         let Self { id, group, data, .. } = self;
-        DataLoss { id, group, data, effect, volumes: Vec::new(), event: None }
+        DataLoss { id, group, data, effect, volumes: Vec::new(), event: None, way_back: None }
     }
 }
 
@@ -215,6 +226,9 @@ pub(crate) fn judge(
 ) -> Option<Verdict> {
     if !policies.guards_deletions() || is_housekeeper(&request.user) {
         return None;
+    }
+    if let Some(verdict) = freeing::judge(request, inventory, policies, now) {
+        return Some(verdict);
     }
     let isolated = policies.isolate(inventory);
     let has_cluster = !inventory.is_from_manifests();

@@ -23,7 +23,7 @@ pub(super) fn judge(
     let is_kept = old.annotation(FIRST_POLICY).is_some()
         && old.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain";
     let message = if is_released {
-        is_kept.then_some("it has the data of a deleted claim, and its disk would be left without a name; `firebreak backups --volumes` prints the command that frees both")?.to_owned()
+        is_kept.then_some("it has the data of a deleted claim, and its disk would be left without a name; `firebreak backups --volumes` says whose data that is")?.to_owned()
     } else {
         let cause = inventory
             .unavailable()

@@ -17,7 +17,7 @@ use crate::model::inventory::Inventory;
 use crate::operators::DatabaseOperator;
 
 pub(super) const REQUIRE: &str = "deletions.require";
-const SECOND_PERSON: &str = "deletions.secondPerson";
+pub(super) const SECOND_PERSON: &str = "deletions.secondPerson";
 
 /// Why no backup makes up for a loss.
 pub(crate) struct BackupGap {
@@ -133,7 +133,11 @@ impl Case<'_> {
         if verdict.decision == Decision::Deny {
             verdict.warnings.extend(advice::warnings_for_helm(self.request));
         } else {
-            let notes = losses.iter().filter_map(|loss| self.note(loss)).take(MAX_NAMED);
+            let told = losses.iter().filter_map(|loss| Some((loss, self.enforced_rule(loss)?)));
+            let notes = told.flat_map(|(loss, rule)| {
+                self.note(loss, rule).into_iter().chain(loss.promise(self.inventory))
+            });
+            let notes = notes.take(MAX_NAMED);
             verdict.warnings.extend(notes.map(|note| judge::truncate_warning(&note)));
         }
         verdict
@@ -357,7 +361,11 @@ impl Case<'_> {
                 .any(|(_, rule)| self.lapse(&confirmation, rule).is_some())
         });
         let mut lines = if self.has_cluster {
-            advice::how_to_confirm(request, unconfirmed, needs_two, has_lapsed)
+            let first = unconfirmed.iter().take(MAX_NAMED);
+            let mut lines: Vec<String> =
+                first.flat_map(|loss| loss.what_to_save(self.inventory)).collect();
+            lines.extend(advice::how_to_confirm(request, unconfirmed, needs_two, has_lapsed));
+            lines
         } else {
             vec![format!(
                 "if the data may be lost, {}",
@@ -375,16 +383,19 @@ impl Case<'_> {
         }
     }
 
-    /// Tells the sender of an admitted request what is left of a protected database.
-    fn note(self, loss: &DataLoss<'_>) -> Option<String> {
+    /// Returns a rule that protects a database, and that is not only audited.
+    fn enforced_rule(self, loss: &DataLoss<'_>) -> Option<DeletionsSpec> {
         let mut rules = self.policies.deletion_rules(loss.group, self.inventory);
         let (_, rule) =
             rules.find(|(policy, _)| policy.deletion_enforcement() != Enforcement::Audit)?;
+        Some(*rule)
+    }
+
+    /// Tells the sender of an admitted request what is left of a protected database.
+    fn note(self, loss: &DataLoss<'_>, rule: DeletionsSpec) -> Option<String> {
+        // The promise says all there is to say.
         if loss.is_kept_by_firebreak() && loss.event.is_some() {
-            return Some(format!(
-                "its volumes are kept, so `firebreak undelete {}/{}` brings it back",
-                loss.group.namespace, loss.group.name
-            ));
+            return None;
         }
         if loss.effect == Effect::Kept && !loss.kept_volumes().is_empty() {
             return Some(format!("this {}", loss.describe()));

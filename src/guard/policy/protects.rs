@@ -141,7 +141,7 @@ impl ProtectedSelector {
 
     /// A namespace that is not in the inventory could have any labels, so every policy covers it.
     /// If only its pods were observed, only its name label is known.
-    pub(super) fn covers_namespace(&self, namespace: Option<&Namespace>) -> bool {
+    pub(crate) fn covers_namespace(&self, namespace: Option<&Namespace>) -> bool {
         let Some(Namespace { labels, known, .. }) = namespace else {
             return true;
         };

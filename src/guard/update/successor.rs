@@ -8,7 +8,7 @@ use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::guard::deletion::{self, name_list};
 use crate::guard::policy::ReasonCode;
-use crate::model::assessment::starts_from_data;
+use crate::model::assessment::{split_ordinal, starts_from_data};
 use crate::model::inventory::{DataLayout, owner_kinds};
 use crate::operators::DatabaseOperator;
 
@@ -56,6 +56,15 @@ pub(super) fn harm(change: &Change<'_>) -> Option<Harm> {
     kept.sort_by_key(|(_, volume)| std::cmp::Reverse(volume.since));
     let (likeness, latest) = *kept.first()?;
     if starts_from_data(new) || !change.databases().is_empty() {
+        return None;
+    }
+    // `undelete` has given the first member its data back, and the volumes of the others are spare.
+    let has_old_data = inventory.claimed_volumes_in(namespace).any(|(claim, volume)| {
+        let starts_first = split_ordinal(claim).is_none_or(|(_, ordinal)| ordinal == 0);
+        let is_old = volume.created.is_some() && volume.created <= latest.since;
+        starts_first && is_old && self::likeness(new, claim).is_some()
+    });
+    if has_old_data {
         return None;
     }
     let recorded = inventory.former_database_of(latest);

@@ -158,7 +158,10 @@ impl<'a> Assessment<'a> {
             Scenario::Node | Scenario::Zone => self.threat_nearby(store, scenario).is_none(),
             Scenario::Whole(loss) => self.survival_in(store).outlives(loss) == Some(true),
         });
-        has_base && has_log
+        // No finalizer runs in the loss of the whole cluster.
+        let is_deleted = self.facts().is_log_finalized
+            && matches!(scenario, Scenario::Whole(Loss::Resource | Loss::Namespace));
+        has_base && has_log && !is_deleted
     }
 
     /// Returns for how long before a deletion the acknowledged writes may be lost, if a backup of this age is left.

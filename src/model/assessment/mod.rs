@@ -20,6 +20,8 @@ mod losses;
 mod volumes;
 mod outlook;
 mod removal;
+mod way_back;
+mod remnants;
 mod released;
 
 use std::time::Duration;
@@ -37,11 +39,13 @@ pub(crate) use losses::{DataGone, Remains, Scenario};
 pub(crate) use outlook::{CopyLoss, Outage, Outlook};
 pub(crate) use plan::{Plan, backup_times, gap_beyond, parse_schedule, plan_of_tools};
 pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_seconds};
+pub(crate) use remnants::Primary;
 pub(crate) use removal::RemovalHazard;
 pub(crate) use restore_points::{Backup, Flaw, NoBackup};
 pub(crate) use shared_archives::{SharedArchives, archives_of};
 pub(crate) use survival::{Loss, Placement, Survival};
 pub(crate) use volumes::{VolumeHazard, ephemeral_engine, is_cache, volume_hazard};
+pub(crate) use way_back::{Layout, Remnants, Start, WayBack, split_ordinal, whole_members};
 
 /// Age at which a daily backup is overdue, where no policy sets a limit.
 pub(crate) const DEFAULT_BACKUP_MAX_AGE: Duration = Duration::from_hours(26);

@@ -46,6 +46,7 @@ enum Cause<'a> {
     ArchiveFails(&'a str),
     ArchiveUnknown,
     InFuture,
+    InVolume,
 }
 
 impl<'a> Flaw<'a> {
@@ -68,6 +69,7 @@ impl<'a> Flaw<'a> {
             _ => None,
         };
         let cause = expired
+            .or(point.source.is_in_volume().then_some(Cause::InVolume))
             .or(old_version)
             .or(damage.map(Cause::FailedDrill))
             .or(point.lack.as_ref().map(Cause::Lacks))
@@ -107,6 +109,7 @@ impl<'a> Flaw<'a> {
             }
             Cause::Lacks(Lack::Store(_)) => "bring its store back, or take a backup into another",
             Cause::Lacks(Lack::Data) => "take a dump, and move the data onto its claim",
+            Cause::InVolume => "use a VolumeSnapshotClass with `type: bak`, and then take a backup",
             Cause::Lacks(Lack::Base) => "take a full backup",
             Cause::Lacks(Lack::Log) => "turn WAL archiving on, and then take a backup",
             Cause::Lacks(Lack::FirstSegment) => {
@@ -167,6 +170,9 @@ impl fmt::Display for Flaw<'_> {
             Cause::ArchiveFails(cause) => f.write_str(cause),
             Cause::ArchiveUnknown => {
                 f.write_str("the WAL that the backup needs is not known to be archived")
+            }
+            Cause::InVolume => {
+                write!(f, "{name} is a snapshot inside its volume, and goes with that")
             }
             Cause::InFuture => write!(f, "{name} has a completion time in the future ({time})"),
         }

@@ -144,7 +144,7 @@ impl<'a> Assessment<'a> {
                     &format!("a finalizer of the Backup object {name} deletes the data with it"),
                 ))
             }
-            BackupSource::Snapshot { name, is_owned, is_retained } => {
+            BackupSource::Snapshot { name, is_owned, is_retained, .. } => {
                 let of_object = match is_retained {
                     Some(true) => Survival::default(),
                     Some(false) => Survival::deleted_with(

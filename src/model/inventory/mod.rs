@@ -22,7 +22,7 @@ pub(crate) use backups::facts::{
 };
 pub(crate) use backups::foreign::TRUSTED_NAMESPACES;
 pub(crate) use backups::restore_point::{
-    BackupSource, EncryptionKey, Lack, LogUse, RestorePoint, has_finalizer,
+    BackupSource, EncryptionKey, Lack, LogUse, RestorePoint, has_finalizer, missing_snapshot_class,
 };
 pub use backups::restore_test::DatabaseIdentity;
 pub(crate) use backups::restore_test::{
@@ -76,12 +76,13 @@ pub use objects::empty::EmptyWorkload;
 pub use objects::namespace::Namespace;
 pub use objects::node::Node;
 pub use objects::pod::{Owner, Pod, PodFacts, is_dropped_annotation};
+pub(crate) use objects::references::{Need, Purpose};
 pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
-pub(crate) use objects::scheduling::{FIRST_POLICY, Keeping};
 pub(crate) use objects::spread::SpreadRule;
 pub use objects::template::{ContainerPort, SharedPodSpec};
 pub use objects::toleration::Toleration;
+pub(crate) use objects::volumes::{FIRST_POLICY, Keeping, Volume};
 pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
 
@@ -156,7 +157,7 @@ struct Resources {
     namespaces: Arc<BTreeMap<SharedStr, Arc<Namespace>>>,
     budgets_unavailable: Option<String>,
     offers: Arc<BTreeMap<SharedStr, Arc<objects::scheduling::NodeOffer>>>,
-    volumes: Arc<objects::scheduling::Volumes>,
+    volumes: Arc<objects::volumes::Volumes>,
     storage: Arc<data::storage::StorageObjects>,
     /// NetworkPolicies that are applied together with the object being judged, by namespace.
     pending_policies: BTreeMap<String, Vec<NetworkPolicy>>,

@@ -66,7 +66,7 @@ fn snapshot_source(evidence: &Evidence<'_>, backup: &Object) -> BackupSource {
     let label = "/metadata/labels/cnpg.io~1backupName";
     match evidence.world.with_field(VOLUME_SNAPSHOT, evidence.namespace, label, name).first() {
         Some(snapshot) => BackupSource::of_snapshot(snapshot, evidence.world),
-        None => BackupSource::Snapshot { name: name.clone(), is_owned: true, is_retained: None },
+        None => BackupSource::of_unread_snapshot(name),
     }
 }
 
@@ -204,7 +204,7 @@ fn add_reported<'e>(
         .map(|point| point.time)
         .max();
     let is_present = |time: &Timestamp| {
-        Some(*time) >= evidence.created()
+        Some(*time) >= evidence.data_since()
             && former.is_none_or(|former| time.duration_since(former) > STATUS_TOLERANCE)
     };
     let first = timestamp(status, "/firstRecoverabilityPoint").filter(is_present);

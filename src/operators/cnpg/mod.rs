@@ -121,6 +121,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         },
         transient_annotations: &["cnpg.io/fencedInstances", "cnpg.io/hibernation"],
         plain_fields: &["barmanObjectName"],
+        restart: undelete::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

@@ -4,16 +4,17 @@ use serde_json::Value;
 
 use super::backups::enabled;
 use crate::base::object::Object;
-use crate::model::inventory::BackupSchedule;
 use crate::model::inventory::backups::records::kind_and_name;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{is_true, list, text};
+use crate::model::inventory::{BackupSchedule, World, missing_snapshot_class};
 use crate::operators::cnpg::CNPG_SCHEDULE;
 
 pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<BackupSchedule> {
     let read = |schedule: &Object| {
         let spec = &schedule.value()["spec"];
-        let mismatch = evidence.resource.and_then(|cluster| mismatch(spec, cluster.value()));
+        let mismatch =
+            evidence.resource.and_then(|cluster| mismatch(spec, cluster.value(), evidence.world));
         BackupSchedule::new(&to_standard_cron(text(spec, "/schedule")), "")
             .paused_if(is_true(spec, "/suspend"))
             .with_mismatch(mismatch.map(|phrase| format!("{} {phrase}", kind_and_name(schedule))))
@@ -22,12 +23,15 @@ pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<BackupSchedule> {
 }
 
 /// Says what the method of a schedule needs and does not have.
-fn mismatch(spec: &Value, cluster: &Value) -> Option<String> {
+fn mismatch(spec: &Value, cluster: &Value, world: &World<'_>) -> Option<String> {
     let method = spec["method"].as_str().unwrap_or("barmanObjectStore");
     if method != "plugin" {
-        let is_missing = cluster["spec"]["backup"][method].is_null();
-        return is_missing
-            .then(|| format!("has the method {method}, which the Cluster does not configure"));
+        let settings = &cluster["spec"]["backup"][method];
+        if settings.is_null() {
+            return Some(format!("has the method {method}, which the Cluster does not configure"));
+        }
+        let mut classes = ["/className", "/walClassName"].into_iter();
+        return classes.find_map(|field| missing_snapshot_class(text(settings, field), world));
     }
     let mut plugins = list(cluster, "/spec/plugins").iter().filter(|plugin| enabled(plugin));
     match text(spec, "/pluginConfiguration/name") {

@@ -4,7 +4,8 @@ use serde_json::{Value, json};
 
 use super::recovery::{server_name, with_new_archive};
 use crate::base::object::Object;
-use crate::operators::{CompanionKinds, GeneratedLogin, Undelete};
+use crate::model::inventory::{Need, Purpose};
+use crate::operators::{CompanionKinds, Restart, StartRule, Undelete};
 use crate::run::restore::fields::pick;
 
 pub(super) const UNDELETE: Undelete = Undelete {
@@ -22,12 +23,17 @@ pub(super) const UNDELETE: Undelete = Undelete {
     primary_labels: &[("cnpg.io/instanceRole", "primary"), ("role", "primary")],
     prepare,
     primary_first: None,
-    generated_logins,
     is_ready: |status| status["readyInstances"].as_u64() > Some(0),
     restored_spec: with_new_archive,
     records_settings: false,
     backup_directory: |cluster| Some(server_name(cluster)),
     after_restore,
+};
+
+pub(super) const RESTART: Restart = Restart {
+    rule: |_| Some(StartRule::PrimaryAlone),
+    secrets: generated_logins,
+    ..Restart::UNKNOWN
 };
 
 fn settled_primary(cluster: &Object) -> Option<&str> {
@@ -53,12 +59,12 @@ fn prepare(kind: &str, _: bool) -> Option<Value> {
     }
 }
 
-fn generated_logins(cluster: &Object) -> Vec<GeneratedLogin> {
+fn generated_logins(cluster: &Object) -> Vec<Need> {
     let mut methods = cluster.value()["spec"]["bootstrap"].as_object().into_iter().flatten();
     if methods.any(|(_, method)| !method["secret"].is_null()) {
         return Vec::new();
     }
-    vec![GeneratedLogin { secret: format!("{}-app", cluster.reference().name), labels: Vec::new() }]
+    vec![Need::secret(format!("{}-app", cluster.reference().name), Purpose::ClientLogin, true)]
 }
 
 /// A schedule that has outlived the database would leave the new archive without a base until its next run.

@@ -4,7 +4,7 @@ mod defaults;
 pub(super) mod members;
 mod instance_sets;
 mod manual_backup;
-mod undelete;
+pub(super) mod undelete;
 pub(super) mod pods;
 mod drill;
 
@@ -89,9 +89,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         instance_sets: Some(instance_sets::INSTANCE_SETS),
         deletes_repositories: |_| true,
         transient_annotations: &["postgres-operator.crunchydata.com/pgbackrest-"],
-        restart_caution: Some(
-            "Start it with one replica and without `dataSource`, and add the others once that is ready.",
-        ),
+        restart: undelete::RESTART,
         ..DataFacts::NONE
     },
     needs_grace_period: false,

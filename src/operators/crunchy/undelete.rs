@@ -2,9 +2,10 @@
 
 use serde_json::{Value, json};
 
-use super::{GROUP, drill, instance_sets};
+use super::{drill, instance_sets};
 use crate::base::object::Object;
-use crate::operators::{GeneratedLogin, PrimaryFirst, Undelete};
+use crate::model::inventory::{Need, Purpose};
+use crate::operators::{PrimaryFirst, Restart, StartRule, Undelete};
 use crate::run::restore::fields::{items, merged};
 
 pub(super) const UNDELETE: Undelete = Undelete {
@@ -16,7 +17,6 @@ pub(super) const UNDELETE: Undelete = Undelete {
     primary_labels: &[],
     prepare,
     primary_first: Some(PrimaryFirst { field: "instances", only: primary_only }),
-    generated_logins,
     is_ready: |status| {
         items(&status["instances"]).any(|set| set["readyReplicas"].as_u64() > Some(0))
     },
@@ -26,6 +26,17 @@ pub(super) const UNDELETE: Undelete = Undelete {
     records_settings: true,
     backup_directory: |_| None,
     after_restore,
+};
+
+pub(in crate::operators) const RESTART: Restart = Restart {
+    rule: |_| Some(StartRule::PrimaryAlone),
+    step: |_| {
+        Some(
+            "Start it with one replica and without `dataSource`, and add the others once that is ready.",
+        )
+    },
+    secrets: generated_logins,
+    password_reset: None,
 };
 
 fn prepare(kind: &str, is_from_volumes: bool) -> Option<Value> {
@@ -51,16 +62,10 @@ fn primary_only(cluster: &Object, claims: &[Value]) -> Value {
     all.filter(|set| sets.contains(&&set["name"])).collect()
 }
 
-fn generated_logins(cluster: &Object) -> Vec<GeneratedLogin> {
+fn generated_logins(cluster: &Object) -> Vec<Need> {
     let name = &cluster.reference().name;
-    // The operator overwrites a Secret that lacks its labels.
-    let login = |user: &str| GeneratedLogin {
-        secret: format!("{name}-pguser-{user}"),
-        labels: vec![
-            (format!("{GROUP}/cluster"), name.clone()),
-            (format!("{GROUP}/pguser"), user.to_owned()),
-        ],
-    };
+    let login =
+        |user: &str| Need::secret(format!("{name}-pguser-{user}"), Purpose::ClientLogin, true);
     let users = &cluster.value()["spec"]["users"];
     if users.is_null() {
         return vec![login(name)];

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::ArchiveSetting;
+use super::{ArchiveSetting, Restart};
 use crate::base::object::Object;
 use crate::model::inventory::{Group, Kind, World};
 
@@ -60,8 +60,7 @@ pub(crate) struct DataFacts {
     pub(crate) transient_annotations: &'static [&'static str],
     /// Fields of its backup settings, besides the common ones, whose values are no secrets.
     pub(crate) plain_fields: &'static [&'static str],
-    /// What a user must know to start the database on its old volumes by hand.
-    pub(crate) restart_caution: Option<&'static str>,
+    pub(crate) restart: Restart,
 }
 
 impl DataFacts {
@@ -93,7 +92,7 @@ impl DataFacts {
         backups_own_snapshots: |_| false,
         transient_annotations: &[],
         plain_fields: &[],
-        restart_caution: None,
+        restart: Restart::UNKNOWN,
     };
 }
 

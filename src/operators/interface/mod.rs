@@ -7,6 +7,7 @@ mod archive;
 mod backups;
 mod settings;
 mod data;
+mod restart;
 mod undelete;
 mod tool;
 
@@ -23,12 +24,13 @@ pub(crate) use data::{ClaimDeletion, DataFacts, InstanceSets, LogicalDatabase, R
 pub(super) use kinds::kinds;
 pub(crate) use kinds::{OperatorKind, OtherResource};
 pub(crate) use pods::{PodHints, ProxyLabels};
+pub(crate) use restart::{Restart, StartRule};
 pub(super) use settings::has_hard_rule;
 pub(crate) use settings::{BudgetSetting, Settings, SmartShutdown, SpreadSetting, values_at};
 pub(super) use sql::name_in;
 pub(crate) use sql::{DefaultLogin, LoginNames, OtherProxy, SqlDefaults};
 pub(crate) use tool::BackupTool;
-pub(crate) use undelete::{CompanionKinds, GeneratedLogin, PrimaryFirst, Undelete};
+pub(crate) use undelete::{CompanionKinds, PrimaryFirst, Undelete};
 
 /// A database operator, and the custom resource with which it describes a database.
 pub(crate) struct DatabaseOperator {

@@ -26,8 +26,6 @@ pub(crate) struct Undelete {
     /// object, or `None` if the kind is not the operator's.
     pub(crate) prepare: fn(&str, bool) -> Option<Value>,
     pub(crate) primary_first: Option<PrimaryFirst>,
-    /// Returns the Secrets in which the operator keeps the passwords that it has made up.
-    pub(crate) generated_logins: fn(&Object) -> Vec<GeneratedLogin>,
     /// Whether the status of a resource shows that the database serves.
     pub(crate) is_ready: fn(&Value) -> bool,
     /// Takes a resource, the spec of its manifest, and a suffix for the path of its new archive. Returns
@@ -64,15 +62,14 @@ pub(crate) struct PrimaryFirst {
     pub(crate) only: fn(&Object, &[Value]) -> Value,
 }
 
-/// A Secret that the operator fills with a new password, unless it exists with these labels.
-pub(crate) struct GeneratedLogin {
-    pub(crate) secret: String,
-    pub(crate) labels: Vec<(String, String)>,
-}
-
 impl Undelete {
     pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
         DatabaseOperator::all().filter_map(|operator| operator.undelete.as_ref())
+    }
+
+    /// Returns the labels with which operators tie claims and pods to a member.
+    pub(crate) fn member_labels() -> impl Iterator<Item = &'static str> {
+        Self::all().map(|undelete| undelete.member_label)
     }
 
     /// Returns the support for the operator of an API group.
@@ -83,12 +80,6 @@ impl Undelete {
     /// Returns the support for the custom resource of a database.
     pub(crate) fn of_resource(resource: &Object) -> Option<&'static Self> {
         DatabaseOperator::of_resource(resource)?.undelete.as_ref()
-    }
-
-    /// Returns the names of the supported operators, for a message.
-    pub(crate) fn operator_names() -> String {
-        let supported = DatabaseOperator::all().filter(|operator| operator.undelete.is_some());
-        supported.map(|operator| operator.name).collect::<Vec<_>>().join(" and ")
     }
 }
 

@@ -22,6 +22,7 @@ pub(super) const TOOL: BackupTool = BackupTool {
         namespace: None,
         complete: None,
         time: "/spec/date",
+        duration: None,
         role: CopyRole::Repository,
     }],
     dumps: Some(dumps::of),

@@ -17,7 +17,7 @@ use crate::model::inventory::objects::lenient::{
 use crate::model::inventory::objects::workload::controller;
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, LogArchive, LogUse, Origin,
-    RestorePoint, RunningBackup,
+    RestorePoint, RunningBackup, missing_snapshot_class,
 };
 use crate::operators::mariadb::{
     MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RECOVERY, MARIADB_RESTORE,
@@ -40,7 +40,7 @@ const PHYSICAL_BACKUP_LABEL: &str = "physicalbackup.k8s.mariadb.com/name";
 pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
     let mut facts = evidence.backup_facts(&restores(evidence));
     for backup in backups(evidence) {
-        facts.schedules.extend(schedule(backup));
+        facts.schedules.extend(schedule(backup, evidence));
         for (artifact, at) in artifacts(evidence, backup) {
             if evidence.is_recorded() && is_running(artifact) {
                 facts.running.push(RunningBackup::of(artifact, "is running"));
@@ -73,7 +73,14 @@ pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
 }
 
 fn locate(point: &mut RestorePoint, backup: &Object, artifact: &Object, evidence: &Evidence<'_>) {
-    point.store = BackupStore::of(&backup.value()["spec"]["storage"]);
+    let storage = &backup.value()["spec"]["storage"];
+    point.store = BackupStore::of(storage);
+    // The operator gives a claim that it creates the name of the backup.
+    let created = storage["persistentVolumeClaim"].is_object().then_some(&*backup.reference().name);
+    let claim = storage["volume"]["persistentVolumeClaim"]["claimName"].as_str().or(created);
+    if let Some(claim) = claim.filter(|_| namespace(backup) == evidence.namespace) {
+        point.destination = Some(format!("pvc/{claim}"));
+    }
     if artifact.reference().kind == VOLUME_SNAPSHOT.name() {
         point.source = BackupSource::of_snapshot(artifact, evidence.world);
     }
@@ -318,12 +325,15 @@ fn log_store(evidence: &Evidence<'_>) -> BackupStore {
     })
 }
 
-fn schedule(backup: &Object) -> Option<BackupSchedule> {
+fn schedule(backup: &Object, evidence: &Evidence<'_>) -> Option<BackupSchedule> {
     let spec = &backup.value()["spec"];
     let cron = text(spec, "/schedule/cron");
+    let class = text(spec, "/storage/volumeSnapshot/volumeSnapshotClassName");
+    let missing_class = missing_snapshot_class(class, evidence.world)
+        .map(|phrase| format!("{} {phrase}", kind_and_name(backup)));
     (!cron.is_empty()).then(|| {
         BackupSchedule::new(cron, text(spec, "/timeZone"))
             .paused_if(is_true(spec, "/schedule/suspend"))
-            .with_mismatch(omission(backup))
+            .with_mismatch(omission(backup).or(missing_class))
     })
 }

@@ -2,6 +2,7 @@
 
 mod defaults;
 mod members;
+mod restart;
 mod pods;
 mod backups;
 
@@ -55,6 +56,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         }),
         restored_with: "create a MariaDB whose `spec.bootstrapFrom` names the store",
         backup_objects,
+        restart: restart::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::restores::{profile, restored};
 use crate::base::object::Object;
-use crate::model::inventory::backups::records::OperationSchema;
+use crate::model::inventory::backups::records::{OperationSchema, kind_and_name};
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::{
     Evidence, Family, SupportedVersions, VersionSource, desired_pods,
@@ -147,14 +147,39 @@ fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
     (online < size).then(|| format!("{online} of its {size} instances are online"))
 }
 
+/// Options with which MySQL Shell leaves out rows, schemas or tables.
+const PARTIAL_DUMPS: [&str; 9] = [
+    "dataOnly",
+    "ddlOnly",
+    "dryRun",
+    "excludeSchemas",
+    "excludeTables",
+    "includeSchemas",
+    "includeTables",
+    "partitions",
+    "where",
+];
+
+/// Says so if a backup profile dumps less than everything.
+fn omission(profile: &Value) -> Option<String> {
+    let options = &profile["dumpInstance"]["dumpOptions"];
+    let is_set = |value: &Value| ![Value::Null, json!(false), json!([]), json!({})].contains(value);
+    let option = PARTIAL_DUMPS.into_iter().find(|name| is_set(&options[name]))?;
+    Some(format!("leaves out data; remove `dumpOptions.{option}` to back up all of it"))
+}
+
 fn backup_facts(evidence: &Evidence<'_>) -> BackupFacts {
     let mut facts = evidence.backup_facts(&[]);
     for backup in BACKUPS.succeeded(evidence) {
-        if let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator)
-            && let Some(profile) = profile(evidence, backup.value())
+        let profile = profile(evidence, backup.value()).unwrap_or(&Value::Null);
+        if let Some(omission) = omission(profile) {
+            facts.may_have_more(Some(format!("{} {omission}", kind_and_name(backup))));
+        } else if let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator)
             && let Some(storage) = values_at(profile, "*.storage").first()
         {
             point.store = BackupStore::of(storage);
+            let claim = storage["persistentVolumeClaim"]["claimName"].as_str();
+            point.destination = claim.map(|claim| format!("pvc/{claim}"));
         }
     }
     // Their CronJobs only request a backup.
@@ -162,11 +187,15 @@ fn backup_facts(evidence: &Evidence<'_>) -> BackupFacts {
         let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();
         let named = schedule["backupProfileName"].as_str();
         let missing = named.filter(|name| profiles.all(|profile| profile["name"] != *name));
+        let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();
+        let used = profiles.find(|profile| profile["name"].as_str() == named);
+        let omission = omission(used.unwrap_or(&schedule["backupProfile"]));
         BackupSchedule::new(text(schedule, "/schedule"), text(schedule, "/timeZone"))
             .paused_if(schedule["enabled"] == false)
             .with_mismatch(missing.map(|name| {
                 format!("a schedule names the backup profile {name}, which is not defined")
             }))
+            .with_mismatch(omission.map(|phrase| format!("the dump of a schedule {phrase}")))
     });
     BackupFacts {
         schedules: schedules.collect(),

@@ -2,6 +2,7 @@
 
 mod defaults;
 mod members;
+mod restart;
 mod restores;
 
 use serde_json::json;
@@ -29,6 +30,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         claims: ClaimDeletion::Finalizers(&[]),
         claim_names: "datadir-{name}-",
         restored_with: "create an InnoDBCluster whose `spec.initDB.dump` names the store",
+        restart: restart::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

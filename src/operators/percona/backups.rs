@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::{CompletedOperation, OperationSchema, latest};
+use crate::model::inventory::cache::kinds::VOLUME_SNAPSHOT;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{condition, text, timestamp};
 use crate::model::inventory::{
@@ -52,6 +53,9 @@ impl BackupHistory {
             let source = BackupSource::of_backup_object(backup, evidence.name);
             if let Some(point) = facts.add(backups.completed(backup), source) {
                 locate(point, backup.value(), evidence);
+                if let Some(source) = snapshot_source(backup, evidence) {
+                    point.source = source;
+                }
                 link_to_base(point, backup.value(), &mut bases);
             }
         }
@@ -83,6 +87,21 @@ impl BackupHistory {
     ) -> BackupFacts {
         BackupFacts { schedules, log, ..self.facts }
     }
+}
+
+/// Returns the source of a backup that is a VolumeSnapshot, and so is in none of the stores.
+fn snapshot_source(backup: &Object, evidence: &Evidence<'_>) -> Option<BackupSource> {
+    let spec = &backup.value()["spec"];
+    if spec["method"] != "volumeSnapshot" && spec["type"] != "external" {
+        return None;
+    }
+    let fields = ["/status/snapshot/dataVolumeSnapshotRef", "/status/snapshots/0/snapshotName"];
+    let name = fields.into_iter().find_map(|field| backup.value().pointer(field)?.as_str());
+    let name = name.unwrap_or(&backup.reference().name);
+    Some(match evidence.world.find(VOLUME_SNAPSHOT, evidence.namespace, name) {
+        Some(snapshot) => BackupSource::of_snapshot(snapshot, evidence.world),
+        None => BackupSource::of_unread_snapshot(name),
+    })
 }
 
 /// Sets the store of a backup. Its status has the settings from when it was taken.

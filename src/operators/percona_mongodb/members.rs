@@ -14,7 +14,7 @@ use crate::model::inventory::database::family::Units;
 use crate::model::inventory::database::{
     Evidence, Family, SupportedVersions, VersionSource, ordinal, supported,
 };
-use crate::model::inventory::objects::lenient::{is_true, list, text};
+use crate::model::inventory::objects::lenient::{is_true, text};
 use crate::model::inventory::{
     BackupStore, Database, EncryptionKey, LogArchive, Pod, PodId, Quorum, Writer, has_finalizer,
 };
@@ -80,6 +80,8 @@ fn database(evidence: &Evidence<'_>) -> Database {
         resource["spec"]["backup"]["storages"].as_object().into_iter().flat_map(|all| all.values());
     history.facts.log_store =
         storages.find(|storage| is_true(storage, "/main")).map(BackupStore::of);
+    history.facts.is_log_finalized =
+        evidence.resource.is_some_and(|own| has_finalizer(own, "percona.com/delete-pitr-chunks"));
     let schedules = percona::schedules(resource, "/spec/backup/tasks", |task| {
         is_true(resource, "/spec/backup/enabled") && is_true(task, "/enabled")
     });
@@ -278,21 +280,9 @@ pub(in crate::operators) fn encryption_key(
     backup: &Value,
 ) -> Option<EncryptionKey> {
     let resource = evidence.resource.filter(|resource| resource.is(PSMDB.group(), PSMDB.name()))?;
-    let spec = &resource.value()["spec"];
-    let is_plain =
-        |replset: &Value| text(replset, "/configuration").contains("enableEncryption: false");
-    if ["", "logical"].contains(&text(backup, "/spec/type"))
-        || !text(spec, "/secrets/vault").is_empty()
-        || list(spec, "/replsets").iter().all(is_plain)
-    {
+    if ["", "logical"].contains(&text(backup, "/spec/type")) {
         return None;
     }
-    let default = format!("{}-mongodb-encryption-key", evidence.name);
-    let name = spec["secrets"]["encryptionKey"].as_str().unwrap_or(&default);
-    let finalizers = ["percona.com/delete-psmdb-pvc", "delete-psmdb-pvc"];
-    Some(EncryptionKey {
-        holder: format!("Secret {name}"),
-        is_owned: name == default
-            && finalizers.iter().any(|finalizer| has_finalizer(resource, finalizer)),
-    })
+    let key = super::restart::encryption_key(resource)?;
+    Some(EncryptionKey { holder: format!("Secret {}", key.name), is_owned: key.goes_with_resource })
 }

@@ -2,6 +2,7 @@
 
 mod defaults;
 pub(super) mod members;
+mod restart;
 mod replset;
 
 use serde_json::json;
@@ -28,7 +29,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     app_names: &["percona-server-mongodb-operator", "psmdb-operator"],
     chart: Some("psmdb-operator"),
     data: DataFacts {
-        claims: ClaimDeletion::Finalizers(&["percona.com/delete-psmdb-pvc", "delete-psmdb-pvc"]),
+        claims: ClaimDeletion::Finalizers(restart::DELETE_CLAIMS),
         claim_names: "mongod-data-{name}-*-",
         ephemeral_volumes: &[
             "spec.replsets.*.volumeSpec.emptyDir",
@@ -56,7 +57,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
                 main.map(|storage| percona::log_archive(cluster, storage)).unwrap_or_default()
             },
         }),
-        restart_caution: Some("Its files can be read only with the old encryption key."),
+        restart: restart::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

@@ -2,6 +2,7 @@
 
 mod defaults;
 mod members;
+mod restart;
 
 use serde_json::json;
 
@@ -29,7 +30,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     app_names: &["percona-server-mysql-operator", "ps-operator"],
     chart: Some("ps-operator"),
     data: DataFacts {
-        claims: ClaimDeletion::Finalizers(&["percona.com/delete-mysql-pvc"]),
+        claims: ClaimDeletion::Finalizers(&[restart::DELETE_CLAIMS]),
         claim_names: "datadir-{name}-mysql-",
         ephemeral_volumes: &["spec.mysql.volumeSpec.emptyDir", "spec.mysql.volumeSpec.hostPath"],
         restored_with: "create a PerconaServerMySQL with the same Secret of users, and a PerconaServerMySQLRestore whose `spec.backupSource` names the destination and its store",
@@ -47,6 +48,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
                 percona::log_archive(cluster, &server["storage"])
             },
         }),
+        restart: restart::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

@@ -42,10 +42,12 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         requested_store: pgbackrest::requested_store,
         archive: Some(pgbackrest::ARCHIVE),
         repository_of: pgbackrest::repository_of,
+        snapshot_owner: Some(PERCONA_PG_BACKUP),
         repository_finalizer: Some("percona.com/delete-backups"),
         deletes_repositories: |cluster| {
             cluster.is_some_and(|cluster| has_finalizer(cluster, DELETE_CLAIMS))
         },
+        restart: crunchy::undelete::RESTART,
         ..DataFacts::NONE
     },
     resource_chart: Some(("pg-db", "postgresql")),

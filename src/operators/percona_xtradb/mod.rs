@@ -2,6 +2,7 @@
 
 mod defaults;
 mod members;
+mod restart;
 mod drill;
 
 use serde_json::json;
@@ -29,7 +30,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     app_names: &["percona-xtradb-cluster-operator", "pxc-operator"],
     chart: Some("pxc-operator"),
     data: DataFacts {
-        claims: ClaimDeletion::Finalizers(&["percona.com/delete-pxc-pvc", "delete-pxc-pvc"]),
+        claims: ClaimDeletion::Finalizers(restart::DELETE_CLAIMS),
         claim_names: "datadir-{name}-pxc-",
         ephemeral_volumes: &["spec.pxc.volumeSpec.emptyDir", "spec.pxc.volumeSpec.hostPath"],
         restored_with: "create a PerconaXtraDBCluster with the same Secret of users, and a PerconaXtraDBClusterRestore whose `spec.backupSource` names the destination and its store",
@@ -48,6 +49,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
                 storage.map(|storage| percona::log_archive(cluster, storage)).unwrap_or_default()
             },
         }),
+        restart: restart::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

@@ -23,6 +23,7 @@ const TERMINAL_PHASES: &[&str] =
     &["Completed", "Deleting", "Failed", "FailedValidation", "PartiallyFailed"];
 /// Phases in which a backup or restore has done at least a part of its work.
 const FINISHED_PHASES: &[&str] = &["Completed", "PartiallyFailed"];
+const STARTED_AT: &str = "/status/startTimestamp";
 const COMPLETED_AT: &str = "/status/completionTimestamp";
 /// Pod annotation that lists the volumes to leave out of file system backups.
 const FILE_COPY_OPT_OUT: &str = "backup.velero.io/backup-volumes-excludes";
@@ -117,7 +118,10 @@ impl NamespaceBackups for VeleroOperations<'_> {
         for (backup, coverage) in &self.finished {
             let completed = CompletedOperation {
                 description: format!("Velero {}", kind_and_name(backup)),
-                finished_at: timestamp(backup.value(), COMPLETED_AT),
+                // The upload of a snapshot can take hours, and adds no later data.
+                finished_at: timestamp(backup.value(), COMPLETED_AT).map(|end| {
+                    timestamp(backup.value(), STARTED_AT).map_or(end, |start| start.min(end))
+                }),
             };
             if *coverage != Coverage::Incomplete
                 && let Some(point) = facts.add(completed, BackupSource::Tool(NAME))

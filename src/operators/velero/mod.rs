@@ -46,6 +46,7 @@ const POD_VOLUME_BACKUP: CopyKind = CopyKind {
     namespace: Some("/spec/pod/namespace"),
     complete: Some(("/status/phase", "Completed")),
     time: "/status/completionTimestamp",
+    duration: None,
     role: CopyRole::PartOfBackup { label: BACKUP_LABEL },
 };
 

@@ -19,6 +19,7 @@ pub(super) const TOOL: BackupTool = BackupTool {
         namespace: None,
         complete: None,
         time: "/status/lastSyncTime",
+        duration: Some("/status/lastSyncDuration"),
         role: CopyRole::Source,
     }],
     working_snapshot_label: Some("volsync.backube/cleanup"),

@@ -9,6 +9,7 @@ use crate::model::inventory::{GroupId, Inventory, Pod, one_of};
 
 mod defaults;
 mod members;
+mod restart;
 
 kinds! {
     POSTGRESQL_CONFIGURATION = ("acid.zalan.do", "OperatorConfiguration", "operatorconfigurations"), Unbounded, "configures the labels of database members";
@@ -37,6 +38,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         // By default, the operator sets no owner references.
         may_lack_owner_references: true,
         keeps_claims: members::keeps_claims,
+        restart: restart::RESTART,
         ..DataFacts::NONE
     },
     settings: Settings {

@@ -118,6 +118,10 @@ fn redact(path: &str, value: &mut Value, left_out: &mut Vec<String>) {
     }
     let Value::Object(fields) = value else { return };
     fields.retain(|field, own| {
+        // It lists what firebreak has added, and that names Secrets without holding any.
+        if field == crate::backup::record::ANNOTATION {
+            return true;
+        }
         let path = format!("{path}.{field}");
         let is_named = if field == "value" {
             is_secret_name(&variable)

@@ -12,7 +12,7 @@ use crate::cluster::k8s::resources::{ANY, Scope, of_kind};
 use crate::guard::deletion::HOUSEKEEPERS;
 use crate::guard::deletion::confirmation::{APPROVE, CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
 use crate::model::inventory::owner_kinds;
-use crate::model::inventory::{RESTORE_DRILL_LABEL, SCRATCH_PREFIX};
+use crate::model::inventory::{FIRST_POLICY, RESTORE_DRILL_LABEL, SCRATCH_PREFIX};
 use crate::operators::{BackupPlugin, DatabaseOperator};
 use crate::server::webhook::mutation::CONFIRM_PATH;
 
@@ -156,9 +156,24 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         ),
         ping_webhook("ping.data", crate::admit::ping::OF_DATA_GUARD),
     ];
+    webhooks.push(volume_webhook(support));
     webhooks.extend(super::update_guard::webhooks(support, &is_changed.1));
     webhooks.extend((support == MatchConditionSupport::Known).then(signature_webhook));
     configuration(NAME, &webhooks)
+}
+
+/// Gets only the update that frees a kept volume, so that no binding of a claim waits for firebreak.
+fn volume_webhook(support: MatchConditionSupport) -> Value {
+    let frees = format!(
+        "has(oldObject.metadata.annotations) && '{FIRST_POLICY}' in oldObject.metadata.annotations && \
+        oldObject.spec.persistentVolumeReclaimPolicy == 'Retain' && object.spec.persistentVolumeReclaimPolicy != 'Retain'"
+    );
+    let rules = rules(&["UPDATE"], &[&[("", "persistentvolumes")]]);
+    with_conditions(
+        validating_webhook("update.volume", &rules, false, TIMEOUT_SECONDS),
+        support,
+        &[&("frees-a-kept-volume", frees)],
+    )
 }
 
 fn confirmation_rules() -> Value {

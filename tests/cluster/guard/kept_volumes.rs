@@ -123,7 +123,7 @@ fn check_undelete(fixture: &Fixture<'_>) {
     });
     // Its retained volumes are no permission.
     fixture.confirm_and_finish("votes", "delete namespace/votes", "namespace/votes");
-    wait_for_output(fixture, &["backups", "--volumes"], "votes/etcd is deleted and not back");
+    check_only_copy(fixture);
     wait_for_output(
         fixture,
         &["backups", "--deleted", "votes/etcd"],
@@ -138,8 +138,8 @@ fn check_undelete(fixture: &Fixture<'_>) {
     );
     assert!(
         fixture
-            .command(&["undelete", "votes/etcd", "--primary=etcd-1", "--yes"])
-            .contains("leave it out")
+            .command(&["undelete", "votes/etcd", "--primary=etcd-7", "--yes"])
+            .contains("expected one of etcd-0")
     );
     assert_ne!(fixture.send("ann", "votes", "get namespace/votes").code, Some(0), "{plan}");
     // A user creates it first to put a Secret there.
@@ -157,6 +157,33 @@ fn check_undelete(fixture: &Fixture<'_>) {
     );
     fixture.cluster.wait_pods_ready("votes", "etcd", 3);
     fixture.expect("ann", "votes", "delete namespace/votes", false);
+}
+
+/// Neither a list nor the patch of an earlier release destroys the volumes of a deleted database.
+fn check_only_copy(fixture: &Fixture<'_>) {
+    until("the volume is released", || {
+        ensure(
+            volume(fixture.cluster, "votes-data-etcd-0")["status"]["phase"] == "Released",
+            "it is not",
+        )
+    });
+    for arguments in [&["backups", "--volumes"][..], &["backups", "--volumes", "votes/etcd"]] {
+        let listing = wait_for_output(fixture, arguments, "may be the only copy");
+        assert!(!listing.contains("--type json"), "{listing}");
+    }
+    let asked = ["backups", "--volumes", "votes/etcd", "--include-only-copy"];
+    wait_for_output(
+        fixture,
+        &asked,
+        "patch pv votes-data-etcd-0 votes-data-etcd-1 votes-data-etcd-2 ",
+    );
+    let free =
+        r#"patch pv/votes-data-etcd-0 --patch={"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#;
+    let denial = fixture.expect("ann", "votes", free, false);
+    assert!(
+        denial.contains("destroys the data of the deleted claim votes/data-etcd-0"),
+        "{denial}"
+    );
 }
 
 fn check_guard_after_restart(fixture: &mut Fixture<'_>) {

@@ -32,6 +32,10 @@ pub(crate) fn every_kind_of_request_reaches_the_guard_on_updates(cluster: &TestC
         let denial = fixture.expect("ann", "shop", &format!("delete node/{}", NODES[0].0), false);
         assert!(denial.contains("kubectl drain"), "{denial}");
         assert_warns(&fixture, "shop", &format!("annotate {CLUSTER} cnpg.io/hibernation=on"), "pauses its postgresql database");
+        // The stand-in for the operator's CRD lacks its subresource.
+        let scale = json!({"specReplicasPath": ".spec.instances", "statusReplicasPath": ".status.instances"});
+        let patch = json!([{"op": "add", "path": "/spec/versions/0/subresources/scale", "value": scale}]).to_string();
+        cluster.kubectl(&["patch", "crd/clusters.postgresql.cnpg.io", "--type=json", "--patch", &patch]).succeeds();
         assert_warns(&fixture, "shop", &format!("scale {CLUSTER} --replicas=1"), "with one member");
 
         let schedule = json!({"spec": {"cluster": {"name": "orders"}, "schedule": "0 0 2 * * *"}});

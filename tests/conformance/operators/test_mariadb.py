@@ -28,8 +28,8 @@ class MariaDb(Database):
     resource = "mariadbs.k8s.mariadb.com"
     container = "mariadb"
 
-    def __init__(self, cluster: Cluster, node: Node, topology: str) -> None:
-        super().__init__(cluster, node, f"operated-{topology}")
+    def __init__(self, cluster: Cluster, node: Node, topology: str, namespace: str = "") -> None:
+        super().__init__(cluster, node, namespace or f"operated-{topology}")
         self.topology = topology
 
     def manifest(self) -> Object:

@@ -551,6 +551,15 @@ spec:
                     description: Labels and their required values.
                     type: object
                 type: object
+              startRule:
+                description: >-
+                  How its members start again after all have stopped. Without a rule, `undelete`
+                  starts no member of several.
+                enum:
+                - Together
+                - PrimaryFirst
+                - null
+                type: string
               synchronous:
                 description: >-
                   CEL expression for the number of standbys that must confirm a commit, or `null`

@@ -176,7 +176,17 @@ fn table(records: &[&DeletionRecord], states: &States<'_>, now: Timestamp) -> St
         "STORED IN",
         "DATABASE",
     ];
-    let rows = records.iter().map(|record| {
+    // The claims of a database that is gone are deleted without its UID, and its volumes were kept through both requests.
+    let repeats = |record: &DeletionRecord| {
+        record.uid.is_empty()
+            && record.data_kept
+            && records.iter().any(|other| {
+                !other.uid.is_empty()
+                    && other.data_kept
+                    && (&other.namespace, &other.name) == (&record.namespace, &record.name)
+            })
+    };
+    let rows = records.iter().filter(|record| !repeats(record)).map(|record| {
         let backup = record.backup.as_ref();
         [
             record.namespace.clone(),

@@ -4,6 +4,7 @@ pub(crate) mod report;
 mod text;
 mod deleted;
 mod volumes;
+mod volumes_text;
 
 use std::io::Write;
 use std::time::Duration;
@@ -39,9 +40,12 @@ pub(crate) struct BackupsArgs {
     /// List the databases that were deleted instead. With a name, print what its restore needs
     #[arg(long)]
     deleted: bool,
-    /// List the volumes that firebreak has set to Retain instead, with the commands that hand them back
-    #[arg(long, conflicts_with_all = ["deleted", "name", "world"])]
+    /// List the volumes that firebreak has set to Retain instead. With a name, print the command that frees its spare ones
+    #[arg(long, conflicts_with_all = ["deleted", "world"])]
     volumes: bool,
+    /// Also print the command that destroys the volumes which may be the only copy of that database
+    #[arg(long, requires_all = ["volumes", "name"])]
+    include_only_copy: bool,
     /// Maximum age of the latest backup
     #[arg(long = "max-backup-age", alias = "max-age", value_name = "DURATION", value_parser = parse_own_duration, default_value = "26h")]
     max_age: Duration,

@@ -1,49 +1,127 @@
 //! `firebreak backups --volumes`: lists the volumes that firebreak has retained. It needs nothing but volumes, so it also
 //! works after an uninstall.
 
-use std::io::{self, Write};
+use std::io::Write;
 use std::path::Path;
 
-use anyhow::anyhow;
+use anyhow::{anyhow, ensure};
 use jiff::Timestamp;
 use serde::Serialize;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use super::BackupsArgs;
+use super::volumes_text::Listing;
 use crate::api::history::database_record::DatabaseRecord;
-use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
-use crate::cli::terminal::columns::columns;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
-use crate::cluster::k8s::database_records::{
-    INSPECTION_PREFIX, WITHOUT_EXISTING, page, volume_ref,
-};
+use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, NAMESPACE_LABEL, page, volume_ref};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
-use crate::model::assessment::age_of;
+use crate::model::assessment::split_ordinal;
 use crate::model::inventory::FIRST_POLICY;
 use crate::run::restore::portable::disk_of;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
-struct KeptVolume<'v> {
-    name: &'v str,
-    namespace: &'v str,
-    claim: &'v str,
-    size: &'v str,
-    phase: &'v str,
-    since: Option<Timestamp>,
-    first_policy: &'v str,
+pub(super) struct KeptVolume<'v> {
+    pub(super) name: &'v str,
+    pub(super) namespace: &'v str,
+    pub(super) claim: &'v str,
+    pub(super) size: &'v str,
+    pub(super) phase: &'v str,
+    pub(super) since: Option<Timestamp>,
+    pub(super) first_policy: &'v str,
     /// Another volume on the same disk, whose data would go too.
-    shares_disk_with: Option<&'v str>,
+    pub(super) shares_disk_with: Option<&'v str>,
     /// The deleted database whose data it has, unless that is back.
     needed_by: Option<String>,
     /// Gives it its first policy back, which frees it if it is released.
     command: Option<String>,
+    /// Name of its database, or that of its claim if no record has it.
+    pub(super) database: String,
+    pub(super) role: Role,
+    #[serde(skip)]
+    created: Option<Timestamp>,
+}
+
+/// What a volume is to its database.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub(super) enum Role {
+    InUse,
+    /// Its database runs on other volumes, which continue its data.
+    Spare,
+    /// Nothing shows that its data is anywhere else.
+    OnlyCopy,
+}
+
+/// Returns the operations of a JSON patch that give a volume its first reclaim policy back.
+pub(super) fn hand_back(phase: &str, first_policy: &str) -> Vec<Value> {
+    vec![
+        // The test makes the command fail if the volume has been bound or released since.
+        json!({"op": "test", "path": "/status/phase", "value": phase}),
+        json!({"op": "replace", "path": "/spec/persistentVolumeReclaimPolicy", "value": first_policy}),
+        json!({"op": "remove", "path": annotation_path(FIRST_POLICY)}),
+    ]
+}
+
+pub(super) fn annotation_path(key: &str) -> String {
+    format!("/metadata/annotations/{}", key.replace('/', "~1"))
+}
+
+/// Whether two claims are those of different members of one database, or of the same member.
+fn are_alike(one: &str, other: &str) -> bool {
+    let without_ordinal = |claim: &str| {
+        let (member, suffix) =
+            claim.strip_suffix("-wal").map_or((claim, ""), |member| (member, "-wal"));
+        split_ordinal(member).map(|(stem, _)| (stem.to_owned(), suffix))
+    };
+    without_ordinal(one).is_some() && without_ordinal(one) == without_ordinal(other)
+}
+
+/// Finds the database of each volume, and whether that has its data elsewhere.
+fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
+    let has_volume =
+        |record: &DatabaseRecord, name: &str| record.volumes.iter().any(|own| own.volume == name);
+    let mut in_use = Vec::new();
+    for volume in volumes.iter().filter(|volume| volume.phase == "Bound") {
+        let live = records
+            .iter()
+            .find(|record| record.gone_at.is_none() && has_volume(record, volume.name));
+        if let Some(record) = live {
+            in_use.push((record, volume.claim, volume.created));
+        }
+    }
+    for volume in volumes {
+        let own: Vec<&DatabaseRecord> =
+            records.iter().filter(|record| has_volume(record, volume.name)).collect();
+        let deleted = own.iter().find(|record| record.gone_at.is_some() && !record.restored);
+        volume.needed_by =
+            deleted.map(|record| format!("{}/{}", record.namespace, record.database));
+        // The volumes of an empty successor are younger than the release of this one.
+        let successor = in_use.iter().find(|(live, claim, created)| {
+            let is_same = match own.first() {
+                Some(record) => record.database == live.database,
+                None => are_alike(claim, volume.claim),
+            };
+            live.namespace == volume.namespace
+                && is_same
+                && created.is_some()
+                && *created <= volume.since
+        });
+        if let Some(record) = own.first().or(successor.map(|(live, ..)| live)) {
+            volume.database.clone_from(&record.database);
+        }
+        let is_needed = own.iter().any(|record| !record.restored);
+        if volume.phase == "Bound" {
+            volume.role = Role::InUse;
+        } else if volume.phase == "Released" && !is_needed && successor.is_some() {
+            volume.role = Role::Spare;
+        }
+    }
 }
 
 impl<'v> KeptVolume<'v> {
@@ -63,16 +141,15 @@ impl<'v> KeptVolume<'v> {
             .iter()
             .find(|(other, own)| *other != name && overlaps(own))
             .map(|(other, _)| *other);
-        // The test makes the command fail if the volume has been bound or released since.
-        let patch = json!([
-            {"op": "test", "path": "/status/phase", "value": text("/status/phase")},
-            {"op": "replace", "path": "/spec/persistentVolumeReclaimPolicy", "value": first_policy},
-            {"op": "remove", "path": format!("/metadata/annotations/{}", FIRST_POLICY.replace('/', "~1"))},
-        ]);
+        let patch = Value::from(hand_back(text("/status/phase"), first_policy));
+        let claim = text("/spec/claimRef/name").trim_start_matches(INSPECTION_PREFIX);
         Some(Self {
             name,
             namespace: text("/spec/claimRef/namespace"),
-            claim: text("/spec/claimRef/name").trim_start_matches(INSPECTION_PREFIX),
+            claim,
+            database: claim.to_owned(),
+            role: Role::OnlyCopy,
+            created: text("/metadata/creationTimestamp").parse().ok(),
             size: text("/spec/capacity/storage"),
             phase: text("/status/phase"),
             since: text("/status/lastPhaseTransitionTime").parse().ok(),
@@ -96,7 +173,7 @@ impl BackupsArgs {
         let (listed, pages) = live.with_client(async |client| {
             let client = DynamicClient::new(client);
             let volumes = client.list(&volume_ref(""), "", Consistency::Latest).await;
-            (volumes, client.list(&page(""), WITHOUT_EXISTING, Consistency::Latest).await)
+            (volumes, client.list(&page(""), NAMESPACE_LABEL, Consistency::Latest).await)
         })?;
         let all = listed.map_err(|error| anyhow!("failed to list PersistentVolumes: {error}"))?;
         let disks: Vec<_> =
@@ -107,14 +184,21 @@ impl BackupsArgs {
         kept.retain(|volume| {
             self.namespace.as_ref().is_none_or(|wanted| wanted == volume.namespace)
         });
+        // Without the records, every released volume counts as an only copy.
         let records = pages.iter().flatten().filter_map(|page| DatabaseRecord::of(page.value()));
-        for record in records.filter(|record| !record.restored) {
-            for volume in kept
-                .iter_mut()
-                .filter(|volume| record.volumes.iter().any(|own| own.volume == volume.name))
-            {
-                volume.needed_by = Some(format!("{}/{}", record.namespace, record.database));
-            }
+        classify(&mut kept, &records.collect::<Vec<_>>());
+        if let Some(name) = &self.name {
+            kept.retain(|own| {
+                *name == own.database || *name == format!("{}/{}", own.namespace, own.database)
+            });
+            ensure!(
+                !kept.is_empty(),
+                "firebreak keeps no volume of {name}; `firebreak backups --volumes` lists all"
+            );
+            ensure!(
+                kept.iter().all(|own| own.namespace == kept[0].namespace),
+                "several namespaces have a database {name}, expected NAMESPACE/NAME"
+            );
         }
         kept.sort_by_key(|volume| (volume.namespace, volume.claim, volume.since));
         if self.format == TableFormat::Json {
@@ -126,9 +210,8 @@ impl BackupsArgs {
                 all.len()
             )?;
         } else {
-            write_sanitized(out, |out| {
-                write_text(out, &kept, self.now.unwrap_or_else(Timestamp::now))
-            })?;
+            let listing = Listing { args: self, volumes: &kept, flags: &flags };
+            write_sanitized(out, |out| writeln!(out, "{}", listing.text()))?;
         }
         Ok(Outcome::from_counts(self.warn_of_reset_volumes(&all, &flags), 0))
     }
@@ -153,53 +236,4 @@ impl BackupsArgs {
         }
         reset.len()
     }
-}
-
-fn write_text(out: &mut dyn Write, volumes: &[KeptVolume<'_>], now: Timestamp) -> io::Result<()> {
-    let mut rows =
-        vec![["NAMESPACE", "CLAIM", "VOLUME", "SIZE", "STATE", "FOR"].map(str::to_owned)];
-    for volume in volumes {
-        let age =
-            volume.since.and_then(|since| age_of(since, now)).map_or("-".to_owned(), format_age);
-        rows.push(
-            [volume.namespace, volume.claim, volume.name, volume.size, volume.phase, &age]
-                .map(str::to_owned),
-        );
-    }
-    write!(out, "{}", columns(&rows))?;
-    let headings = [
-        (
-            true,
-            "To free a released volume, which destroys its data for good (first see in `firebreak backups --deleted` whether its database is back):",
-        ),
-        (
-            false,
-            "To give a volume in use its first reclaim policy back, once no policy has keepVolumes for it:",
-        ),
-    ];
-    for (is_released, heading) in headings {
-        let mut own =
-            volumes.iter().filter(|volume| (volume.phase == "Released") == is_released).peekable();
-        if own.peek().is_some() {
-            writeln!(out, "\n{heading}")?;
-        }
-        for volume in own {
-            if let Some(database) = &volume.needed_by {
-                writeln!(
-                    out,
-                    "  # {database} is deleted and not back, so the next volume may have the only copy of its data"
-                )?;
-            }
-            match &volume.command {
-                Some(command) => writeln!(out, "  {command}")?,
-                None => writeln!(
-                    out,
-                    "  # leave {} as it is: {} has the same path or handle, and would lose its data",
-                    volume.name,
-                    volume.shares_disk_with.unwrap_or_default()
-                )?,
-            }
-        }
-    }
-    Ok(())
 }

@@ -164,6 +164,14 @@ fn unkept_volume(policies: &PolicySet, inventory: &Inventory) -> Option<Finding>
                 && volume.retained_as.is_none()
                 && volume.keeping != Keeping::Kept
         })?;
+    if volume.keeping == Keeping::Terminating {
+        let message = format!(
+            "the volume of the claim {} of {group} is being deleted, and goes with that claim",
+            volume.claim
+        );
+        let fix = "replace that member, so that it gets a new volume; if it is the primary, switch over first";
+        return Some(Check::Data.finding(Status::Problem, message).fix(fix));
+    }
     if volume.keeping != Keeping::Reset && may_keep_volumes(inventory) {
         let message =
             format!("the volume of the claim {} of {group} is not retained yet", volume.claim);
@@ -195,7 +203,7 @@ fn leftover_volumes(policies: &PolicySet, inventory: &Inventory) -> Option<Findi
             "no policy keeps the volumes of {group} any more, but they are still set to Retain"
         ),
     );
-    Some(finding.fix("`firebreak backups --volumes` prints the commands that give each its first reclaim policy back"))
+    Some(finding.fix("`firebreak backups --volumes -o wide` prints the commands that give each its first reclaim policy back"))
 }
 
 fn standing_confirmation(policies: &PolicySet, inventory: &Inventory) -> Option<Finding> {

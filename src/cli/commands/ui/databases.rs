@@ -17,6 +17,7 @@ use crate::cli::commands::report::coverage::{Coverage, LastResult};
 use crate::cli::commands::risks::RisksReport;
 use crate::cli::commands::status::chaos::rows as chaos_rows;
 use crate::guard::policy::Enforcement;
+use crate::model::assessment::Start;
 use crate::model::assessment::{Assessment, Health, Loss};
 use crate::model::inventory::{Group, GroupId, Inventory, PodId, Writer};
 use crate::risk::{Reason, Severity};
@@ -201,6 +202,9 @@ impl<'s> Row<'s> {
         let mut rules = snapshot.view.policies.deletion_rules(self.group, inventory);
         let backup = Assessment::of_data(inventory, self.group, snapshot.now)
             .and_then(|own| own.best_against(Loss::Namespace));
+        let way_back = Assessment::lasting(inventory, self.group)
+            .and_then(|own| own.way_back(Loss::Namespace, |_| true))
+            .filter(|way| way.start != Start::Impossible);
         let sent = snapshot.data_guard.as_ref().and_then(|check| check.resources.as_deref());
         let guarded = rules.any(|(policy, rule)| {
             policy.deletion_enforcement() == Enforcement::Deny
@@ -210,7 +214,10 @@ impl<'s> Row<'s> {
             "guarded": guarded,
             "webhook": snapshot.data_guard.as_ref().map(|check| check.state),
             "openOwner": crate::guard::deletion::unguarded_owners(data, sent).next().map(|owner| owner.kind.as_str()),
-            "volumes": data.has_lasting_volumes(),
+            "volumes": way_back.as_ref().map(|way| json!({
+                "everyWrite": way.has_every_write(),
+                "needs": way.missing.iter().map(ToString::to_string).collect::<Vec<_>>(),
+            })),
             "backup": backup.is_some_and(|(_, survival)| survival.outlives(Loss::Namespace) == Some(true)),
         }))
     }

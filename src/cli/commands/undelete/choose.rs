@@ -6,6 +6,8 @@ use anyhow::{anyhow, bail, ensure};
 use serde_json::json;
 use tokio::time::sleep;
 
+use super::remains::needs_of_record;
+use super::wait::Goal;
 use super::{Session, Stop};
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
 use crate::api::history::deletion::{DeletionRecord, DeletionRecords};
@@ -15,7 +17,7 @@ use crate::cluster::k8s::database_records as records;
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, volume_ref};
 use crate::cluster::k8s::dynamic::Consistency;
 use crate::model::assessment::age_of;
-use crate::model::inventory::UNDELETED_FROM;
+use crate::model::inventory::{Purpose, UNDELETED_FROM};
 use crate::operators::{DatabaseOperator, Undelete};
 
 /// How often to look whether the controller has closed the record of a database that has just gone.
@@ -53,7 +55,7 @@ impl Session<'_> {
         ensure!(deleted.len() < 2, self.choices(&deleted));
         match deleted.pop() {
             Some(record) if record.manifests.is_empty() => self.with_released_volumes(record).await,
-            Some(record) => self.closed(record).await,
+            Some(record) => Ok(record),
             None if self.args.uid.is_some() => bail!(
                 "no deleted database {namespace}/{name} has this UID; leave out --uid to see those on record"
             ),
@@ -121,12 +123,20 @@ impl Session<'_> {
     }
 
     /// Waits until the database has gone, and returns its record as the controller has left it.
-    async fn closed(&self, mut record: DatabaseRecord) -> anyhow::Result<DatabaseRecord> {
+    pub(super) async fn closed(
+        &self,
+        mut record: DatabaseRecord,
+    ) -> anyhow::Result<DatabaseRecord> {
         let resource = record.reference();
-        self.wait_for(&resource, "to be gone", |own| {
-            own.is_none_or(|own| own.uid() != Some(&record.uid))
-        })
-        .await?;
+        let is_gone = |own: Option<&Object>| own.is_none_or(|own| own.uid() != Some(&record.uid));
+        if !is_gone(self.get(&resource).await?.as_ref()) {
+            // The user can look for these while the deletion finishes.
+            let missing = self.missing(&record, needs_of_record(&record)).await?;
+            for need in missing.iter().filter(|need| need.purpose != Purpose::ClientLogin) {
+                self.say(&format!("It will need {need}, which is missing or goes with it."))?;
+            }
+            self.wait_for(&resource, Goal::Deleted, is_gone).await?;
+        }
         for _ in 0..CLOSING_ATTEMPTS {
             if record.gone_at.is_some() {
                 break;

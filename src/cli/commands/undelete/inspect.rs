@@ -3,8 +3,10 @@
 use anyhow::{Context as _, anyhow, bail, ensure};
 use serde_json::{Value, json};
 
-use super::plan::{Remaining, clones_standbys, whole_members};
+use super::remains::{Remaining, Remains};
+use super::wait::Goal;
 use super::{Session, Stop};
+use crate::admit::database_record::pod_settings;
 use crate::api::history::database_record::DatabaseRecord;
 use crate::base::shell::shell_quote;
 use crate::cli::terminal::columns::columns;
@@ -14,8 +16,11 @@ use crate::model::inventory::UNDELETED_FROM;
 use crate::operators::Undelete;
 use crate::run::restore::fields::merged;
 
-/// The data is in `pgdata`, or in `pg` and the major version, depending on the operator.
-const SCRIPT: &str = r#"for dir in /volume/pg[0-9][0-9] /volume/pgdata; do [ -f "$dir/global/pg_control" ] && data=$dir; done
+/// The data is in `pgdata`, or in `pg` and the major version, depending on the operator. Images of Patroni have it deeper.
+const SCRIPT: &str = r#"data=$(find /volume -maxdepth 6 -path '*/global/pg_control' 2>/dev/null | sort | head -n 1)
+data=${data%/global/pg_control}
+for dir in /volume/pg[0-9][0-9] /volume/pgdata; do [ -f "$dir/global/pg_control" ] && data=$dir; done
+PATH="$PATH:/usr/lib/postgresql/$(cat "$data/PG_VERSION")/bin"
 LC_ALL=C pg_controldata "$data" 2>&1 | grep -Ei 'state|timeline|location|error|not found' >/dev/termination-log
 [ ! -e "$data/standby.signal" ] || echo 'Standby: yes' >>/dev/termination-log"#;
 
@@ -49,23 +54,40 @@ impl Control {
     }
 }
 
+pub(super) fn can_inspect(record: &DatabaseRecord) -> bool {
+    // The records of requests have no engine.
+    record.engine == "postgresql" || Undelete::of(&record.reference().group).is_some()
+}
+
+/// Returns the spec of a pod that can read the files of a member.
+fn reading_pod(record: &DatabaseRecord) -> Option<Value> {
+    let of_workload =
+        || Some(pod_settings(record.resource()?.value().pointer("/spec/template/spec")?));
+    let pod: Value = serde_json::from_str(&record.pod).ok().or_else(of_workload)?;
+    pod["containers"][0].is_object().then_some(pod)
+}
+
 impl Session<'_> {
-    pub(super) async fn inspect(
-        &self,
-        record: &DatabaseRecord,
-        remains: &[Remaining<'_>],
-    ) -> anyhow::Result<()> {
+    pub(super) async fn inspect(&self, remains: &Remains<'_>) -> anyhow::Result<()> {
+        let record = remains.record;
         ensure!(
-            clones_standbys(record),
-            "only the volumes of {} can be inspected; all others are bound together",
-            Undelete::operator_names()
+            can_inspect(record),
+            "only the volumes of PostgreSQL can be inspected; leave out --inspect"
         );
-        let pod: Value = serde_json::from_str(&record.pod).ok().filter(|pod: &Value| pod["containers"][0].is_object()).context("the record has no image to read the volumes with; run pg_controldata on each, and specify --primary")?;
-        let members = whole_members(record, remains);
+        let pod = reading_pod(record).context("the record has no image to read the volumes with; run pg_controldata on each, and specify --primary")?;
+        let members = remains.whole_members();
+        // The other claims of a member have its log or its tablespaces.
         let is_data = |own: &&Remaining<'_>| {
-            let member = &own.recorded.member;
-            members.contains(member.as_str())
-                && [member.clone(), format!("{member}-pgdata")].contains(&own.recorded.claim)
+            let (member, claim) = (&own.recorded.member, &own.recorded.claim);
+            let is_only_claim =
+                record.volumes.iter().filter(|other| other.member == *member).count() == 1;
+            let names = [
+                member.clone(),
+                format!("{member}-pgdata"),
+                format!("pgdata-{member}"),
+                format!("data-{member}"),
+            ];
+            members.contains(&member.as_str()) && (is_only_claim || names.contains(claim))
         };
         self.say("\nPlan: mount each member's volume read-only in a pod that runs pg_controldata, and release it again.")?;
         if !self.is_agreed()? {
@@ -73,7 +95,7 @@ impl Session<'_> {
         }
         self.restore_namespace(record).await?;
         let mut found = Vec::new();
-        for own in remains.iter().filter(is_data) {
+        for own in remains.volumes.iter().filter(is_data) {
             found.push((
                 Box::pin(self.read_control(own, pod.clone(), record)).await?,
                 &own.recorded.member,
@@ -97,7 +119,7 @@ impl Session<'_> {
             .iter()
             .filter(|(own, _)| own.was_primary && own.timeline == newest.timeline)
             .count();
-        if primaries != 1 || remains.len() < record.volumes.len() {
+        if primaries != 1 || remains.volumes.len() < record.volumes.len() {
             bail!(Stop(vec![
                 format!(
                     "These volumes do not show one last primary, so rows may be missing. {member} is furthest ahead:"
@@ -142,7 +164,7 @@ impl Session<'_> {
             containers.find(|own| own["name"] == "inspect")?["state"].get("terminated").cloned()
         };
         let ended = self
-            .wait_for(pod.reference(), "to finish", |stored| {
+            .wait_for(pod.reference(), Goal::Finished, |stored| {
                 stored.is_none_or(|stored| ending(stored.value()).is_some())
             })
             .await?;

@@ -1,13 +1,21 @@
 //! `firebreak undelete`: brings a deleted database back.
 //!
-//! `choose` finds its record, and `plan` what is left of it. `obstacles` are what the user has to do first. `steps` makes
-//! the writes, each of which first looks whether it has been made. `inspect` reads volumes to find the primary.
+//! `choose` finds its record, and `remains` what is left of it. The planner of the assessment decides which members
+//! start, and `plan` turns that into objects. `successor` and `obstacles` say what the user has to do first. `steps` makes
+//! the writes, each of which first looks whether it has been made, and `next_steps` says what is left to do. `inspect`
+//! reads volumes to find the primary.
 
 mod choose;
+mod remains;
 mod plan;
+mod successor;
 mod obstacles;
+mod wait;
 mod steps;
+mod next_steps;
 mod inspect;
+#[cfg(test)]
+mod tests;
 
 use std::fmt;
 use std::io::{IsTerminal as _, Write};
@@ -25,6 +33,8 @@ use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::sanitize_text;
 use crate::cluster::k8s::dynamic::DynamicClient;
+use plan::Plan;
+use successor::Successor;
 
 /// Arguments of `undelete`.
 #[derive(Debug, Clone, Args)]
@@ -114,24 +124,35 @@ impl UndeleteArgs {
 impl Session<'_> {
     async fn run(&self) -> anyhow::Result<()> {
         let record = Box::pin(self.choose()).await?;
-        let remains = self.remains(&record).await?;
-        self.say(&plan::describe_remains(&record, &remains))?;
+        let record = Box::pin(self.closed(record)).await?;
+        let remains = Box::pin(self.remains(&record)).await?;
+        self.say(&remains.describe())?;
         if self.args.inspect {
-            return Box::pin(self.inspect(&record, &remains)).await;
+            return Box::pin(self.inspect(&remains)).await;
         }
-        self.require_no_successor(&record).await?;
-        let plan = self.plan(&record, &remains).await?;
+        let plan = match Box::pin(self.successor(&remains)).await? {
+            Successor::None => Box::pin(self.plan(&remains)).await?,
+            Successor::Unfinished(unbound) => Plan::finishing(&remains, unbound)?,
+        };
         self.say(&plan.describe())?;
         Box::pin(self.require_prerequisites(&plan)).await?;
         if self.is_agreed()? {
             Box::pin(self.carry_out(&plan)).await?;
+            self.say(&Box::pin(self.next_steps(&plan)).await)?;
         }
         Ok(())
     }
 
+    fn kubectl(&self, arguments: &str) -> String {
+        format!("  kubectl{} {}", self.flags, arguments.trim_start_matches("kubectl "))
+    }
+
     fn is_agreed(&self) -> anyhow::Result<bool> {
-        if self.args.dry_run || self.args.yes {
-            return Ok(!self.args.dry_run);
+        if self.args.dry_run {
+            return Ok(false);
+        }
+        if self.args.yes {
+            return Ok(true);
         }
         self.say("\nGo on? [y/N]")?;
         let mut answer = String::new();

@@ -1,246 +1,199 @@
-//! What the user has to do before a database can come back.
+//! What the user has to do before a database can come back. All of it is named before anything is changed.
 
 use std::collections::BTreeSet;
 
-use anyhow::{bail, ensure};
+use anyhow::bail;
 use kube::api::{Api, ApiResource, DynamicObject, GroupVersionKind, ListParams};
-use serde_json::Value;
 
-use super::plan::{Plan, clones_standbys};
-use super::steps::is_going;
+use super::plan::{Plan, Starter};
+use super::wait::is_going;
 use super::{Session, Source, Stop};
-use crate::api::history::database_record::{DatabaseRecord, objects};
-use crate::base::gitops::{Deployer, FIELD_MANAGER};
+use crate::api::history::database_record::DatabaseRecord;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
-use crate::cluster::k8s::dynamic::{Consistency, with_timeout};
-use crate::guard::deletion::confirmation::CONFIRM;
-use crate::model::inventory::UNDELETED_FROM;
-use crate::operators::{GeneratedLogin, Undelete};
-use crate::run::restore::fields::items;
-use crate::run::supervise::stop::kubectl_name;
-
-/// Adds the kind and name of each Secret, ConfigMap and ServiceAccount that a part of a spec needs.
-fn add_references<'v>(
-    field: &str,
-    value: &'v Value,
-    found: &mut BTreeSet<(&'static str, &'v str)>,
-) {
-    if value["optional"] == true
-        || ["annotations", "labels", "monitoring", "parameters"].contains(&field)
-    {
-        return;
-    }
-    let lower = field.to_lowercase();
-    let kind = match lower.as_str() {
-        "serviceaccountname" => Some("ServiceAccount").filter(|_| value != "default"),
-        _ if lower.contains("configmap") => Some("ConfigMap"),
-        _ => Some("Secret").filter(|_| lower.contains("secret") || value["key"].is_string()),
-    };
-    found.extend(kind.zip(value.as_str().or(value["name"].as_str())));
-    for entry in items(value) {
-        add_references(field, entry, found);
-    }
-    for (key, own) in value.as_object().into_iter().flatten() {
-        add_references(key, own, found);
-    }
-}
-
-/// Returns the Secrets in which an operator keeps the passwords that it has made up.
-fn generated_logins(resource: &Object) -> Vec<GeneratedLogin> {
-    let undelete = Undelete::of(&resource.reference().group);
-    undelete.map(|own| (own.generated_logins)(resource)).unwrap_or_default()
-}
+use crate::cluster::k8s::dynamic::with_timeout;
+use crate::guard::deletion::saved_file;
+use crate::model::inventory::{EngineFacts, Need, Purpose};
+use crate::operators::DatabaseOperator;
 
 impl Session<'_> {
-    pub(super) fn kubectl(&self, arguments: &str) -> String {
-        format!("  kubectl{} {}", self.flags, arguments.trim_start_matches("kubectl "))
-    }
-
-    /// Stops if another database has the name or the claims of the deleted one, and says how to move it aside.
-    pub(super) async fn require_no_successor(&self, record: &DatabaseRecord) -> anyhow::Result<()> {
-        let present = self.get(&record.reference()).await?.filter(|own| !own.is_terminating());
-        if present.iter().any(|own| own.annotation(UNDELETED_FROM) == Some(&record.uid)) {
-            return Ok(());
-        }
-        let mut claims = self
-            .client
-            .list(&claim_ref(&record.namespace, ""), "", Consistency::Latest)
-            .await
-            .map_err(|error| anyhow::anyhow!("failed to list claims: {error}"))?;
-        let is_successors = |claim: &Object| {
-            present.iter().any(|own| {
-                items(&claim.value()["metadata"]["ownerReferences"])
-                    .any(|owner| owner["uid"].as_str() == own.uid())
-            })
-        };
-        claims.retain(|claim| {
-            !is_going(claim, record)
-                && (is_successors(claim)
-                    || record.volumes.iter().any(|own| own.claim == claim.reference().name))
-        });
-        let has_old_volume = |claim: &mut Object| {
-            record.volumes.iter().any(|own| claim.value()["spec"]["volumeName"] == own.volume)
-        };
-        let old_claims = claims.extract_if(.., has_old_volume).count();
-        ensure!(
-            present.is_none() || old_claims == 0 || !claims.is_empty() && !clones_standbys(record),
-            Stop(vec![format!(
-                "{} exists again on its old volumes, so there is nothing to do.",
-                record.reference()
-            )])
-        );
-        if present.is_none() && claims.is_empty() {
-            return Ok(());
-        }
-        let loose: Vec<&Object> = claims.iter().filter(|claim| !is_successors(claim)).collect();
-        bail!(Stop(self.how_to_move_aside(record, present.as_ref(), &claims, &loose)))
-    }
-
-    /// `loose_claims` are those of `claims` that do not go with the successor.
-    fn how_to_move_aside(
+    /// Returns those of the objects that do not exist, or are about to go. It reads no data of a Secret.
+    pub(super) async fn missing(
         &self,
         record: &DatabaseRecord,
-        present: Option<&Object>,
-        claims: &[Object],
-        loose_claims: &[&Object],
-    ) -> Vec<String> {
-        let mut lines = vec!["Another database has its name or its claims now, and firebreak does not touch that one. Move it aside, and run this again.".to_owned()];
-        if let Some(deployer) = present.and_then(Deployer::of) {
-            let [pause, _] = deployer.pause_and_resume();
-            lines.extend([
-                format!("Pause {deployer}, or it creates the database again:"),
-                self.kubectl(&pause),
-            ]);
+        needs: BTreeSet<Need>,
+    ) -> anyhow::Result<BTreeSet<Need>> {
+        let namespace = self.get(&namespace_ref(&record.namespace)).await?;
+        if namespace.is_none_or(|own| own.is_terminating()) {
+            return Ok(needs);
         }
-        lines.push(
-            "Keep its volumes, because clients may have written to it, and delete it:".to_owned(),
-        );
-        for volume in claims.iter().filter_map(|claim| claim.value()["spec"]["volumeName"].as_str())
-        {
-            lines.push(self.kubectl(&format!(r#"patch pv {} --type merge -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#, shell_quote(volume))));
-        }
-        let others = objects(&record.manifests).filter(|own| {
-            present.is_some()
-                && own.reference().group == "apps"
-                && own.reference().name != record.name
-        });
-        let others: Vec<Object> = others.collect();
-        for object in present.into_iter().chain(&others).chain(loose_claims.iter().copied()) {
-            let name = kubectl_name(object.reference());
-            lines.extend(
-                object
-                    .annotation(CONFIRM)
-                    .map(|_| self.kubectl(&format!("annotate {name} {CONFIRM}-"))),
+        let mut missing = BTreeSet::new();
+        for need in needs {
+            let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", need.kind));
+            let api = Api::<DynamicObject>::namespaced_with(
+                self.client.client(),
+                &record.namespace,
+                &resource,
             );
-            lines.push(self.kubectl(&format!(
-                "annotate --overwrite --field-manager={FIELD_MANAGER} {name} {}",
-                shell_quote(&format!("{CONFIRM}={}", record.database))
-            )));
-            lines.push(self.kubectl(&format!("delete {name}")));
+            match with_timeout(api.get_metadata_opt(&need.name)).await {
+                Ok(Some(found))
+                    if found
+                        .metadata
+                        .owner_references
+                        .iter()
+                        .flatten()
+                        .all(|owner| owner.uid != record.uid) => {}
+                Ok(_) => drop(missing.insert(need)),
+                Err(error) => self.say(&format!(
+                    "Make sure that {need} exists, because it could not be read: {error}"
+                ))?,
+            }
         }
-        lines.extend(["Then:".to_owned(), self.command(&record.uid, "")]);
+        Ok(missing)
+    }
+
+    /// Says how to get the missing objects back, and what to do without them.
+    pub(super) fn how_to_supply(&self, plan: &Plan<'_>) -> Vec<String> {
+        let record = plan.record;
+        let mut lines = vec![
+            "If you saved them as the denial of the deletion said, this creates them again:"
+                .to_owned(),
+            self.kubectl(&format!("create -f {}", saved_file(&record.namespace, &record.database))),
+            "Otherwise take them from Git or from your store of secrets. firebreak keeps no copy."
+                .to_owned(),
+        ];
+        if plan.missing.iter().any(|need| need.purpose == Purpose::Key) {
+            lines.push(
+                "Without the key, only a backup that is not encrypted with it is left.".to_owned(),
+            );
+        }
+        let may_be_passwords = |need: &Need| need.kind == "Secret" && need.purpose != Purpose::Key;
+        let of_operator =
+            DatabaseOperator::of_kind(&record.kind).and_then(|own| own.data.restart.password_reset);
+        if plan.source == Source::Volumes
+            && plan.missing.iter().any(may_be_passwords)
+            && let Some(reset) = of_operator.or(EngineFacts(&record.engine).password_reset())
+        {
+            lines.push(format!(
+                "If the passwords are gone, go on with new ones. The volumes still have the old ones, so then {}.",
+                reset.replace("{name}", &record.name)
+            ));
+        }
         lines
     }
 
-    /// Whether an object of the core API exists with some labels and stays, or `None` if the user may not ask. It reads no data of a Secret.
-    async fn exists(
-        &self,
-        kind: &str,
-        name: &str,
-        labels: &[(String, String)],
-        record: &DatabaseRecord,
-    ) -> Option<bool> {
-        let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", kind));
-        let api = Api::<DynamicObject>::namespaced_with(
-            self.client.client(),
-            &record.namespace,
-            &resource,
-        );
-        let found = with_timeout(api.get_metadata_opt(name)).await.ok()?;
-        Some(found.is_some_and(|own| {
-            let present = own.metadata.labels.unwrap_or_default();
-            labels.iter().all(|(key, value)| present.get(key).is_some_and(|own| own == value))
-                && own
-                    .metadata
-                    .owner_references
-                    .iter()
-                    .flatten()
-                    .all(|owner| owner.uid != record.uid)
-        }))
+    async fn lacks_kind_of(&self, object: &Object) -> bool {
+        let Ok(api) = self.client.api(object.reference()) else { return false };
+        with_timeout(api.list(&ListParams::default().limit(1)))
+            .await
+            .is_err_and(|error| error.is_not_found())
     }
 
-    async fn announce_new_passwords(
-        &self,
-        plan: &Plan<'_>,
-        has_namespace: bool,
-    ) -> anyhow::Result<()> {
-        let record = plan.record;
-        for GeneratedLogin { secret: name, labels } in
-            plan.resource().map(generated_logins).unwrap_or_default()
+    /// Returns the claims that are in the way of a volume which goes to the first member.
+    async fn claims_in_the_way(&self, plan: &Plan<'_>) -> anyhow::Result<Vec<Object>> {
+        let mut claims = Vec::new();
+        for binding in
+            plan.bindings.iter().filter(|binding| binding.claim != binding.own.recorded.claim)
         {
-            if has_namespace && self.exists("Secret", &name, &labels, record).await != Some(false) {
-                continue;
+            for name in [&binding.claim, &binding.own.recorded.claim] {
+                let claim = self.get(&claim_ref(&plan.record.namespace, name)).await?;
+                claims.extend(claim.filter(|own| {
+                    !is_going(own, plan.record) && binding.own.holder() != binding.claim
+                }));
             }
-            let pairs: Vec<String> =
-                labels.iter().map(|(key, value)| format!("{key}={value}")).collect();
-            let with_labels = if pairs.is_empty() {
-                ", with the keys username and password".to_owned()
-            } else {
-                format!(", with the key password and the labels {}", pairs.join(" and "))
-            };
-            self.say(&format!("The password will change: the operator writes a new one into Secret {name}, and makes new certificates. To keep the old password, create that Secret first{with_labels}; if the namespace is gone, create that before it."))?;
         }
-        Ok(())
+        Ok(claims)
     }
 
     /// Stops if something is missing that the objects of a plan need, and says which passwords will change.
     pub(super) async fn require_prerequisites(&self, plan: &Plan<'_>) -> anyhow::Result<()> {
         let record = plan.record;
-        let namespace = self.get(&namespace_ref(&record.namespace)).await?;
-        let has_namespace = namespace.iter().any(|own| !own.is_terminating());
-        let mut needed = BTreeSet::new();
+        if !plan.new_logins.is_empty() {
+            self.say(&self.how_to_keep_logins(plan).await?.join("\n"))?;
+        }
+        let mut missing: Vec<String> = plan
+            .missing
+            .iter()
+            .map(|need| format!("{need} is missing in the namespace {}.", record.namespace))
+            .collect();
+        // Binding claims harms nothing, and whoever starts the database may bring these along.
+        if plan.starter != Starter::Firebreak && !missing.is_empty() {
+            self.say(&std::mem::take(&mut missing).join("\n"))?;
+        }
         let mut lines = Vec::new();
+        if !missing.is_empty() {
+            lines.extend(missing);
+            let commands = self.how_to_get_the_namespace(record).await?;
+            if !commands.is_empty() {
+                lines.push("First create the namespace:".to_owned());
+                lines.extend(commands);
+            }
+            lines.extend(self.how_to_supply(plan));
+        }
         for object in &plan.objects {
-            add_references("", &object.value()["spec"], &mut needed);
-            let reference = object.reference();
-            if let Ok(api) = self.client.api(reference)
-                && with_timeout(api.list(&ListParams::default().limit(1)))
-                    .await
-                    .is_err_and(|error| error.is_not_found())
-            {
+            if self.lacks_kind_of(object).await {
+                let reference = object.reference();
                 lines.push(format!(
                     "The cluster lacks the CRD of {}.{}. Install its operator again.",
                     reference.kind, reference.group
                 ));
             }
         }
-        for (kind, name) in needed {
-            match if has_namespace { self.exists(kind, name, &[], record).await } else { Some(false) } {
-                Some(true) => {}
-                Some(false) => lines.push(format!("{kind} {}/{name} is missing. firebreak keeps no copy of it, so create it as it was.", record.namespace)),
-                None => self.say(&format!("You may not read {kind} {name}, so make sure that it exists."))?,
-            }
-        }
-        self.announce_new_passwords(plan, has_namespace).await?;
         if plan.source == Source::Backup
             && plan.left_out.iter().any(|field| field.contains(": spec."))
         {
-            lines.push(format!("Some of its settings are not in the record. Add them to the output of `firebreak backups --deleted {}/{}`, and apply that.", record.namespace, record.database));
+            lines.push(format!(
+                "Some of its settings are not in the record. Add them to the output of `firebreak backups --deleted {}/{}`, and apply that.",
+                record.namespace, record.database
+            ));
+        }
+        let claims = self.claims_in_the_way(plan).await?;
+        if !claims.is_empty() {
+            lines.push("The first member would lead, and its claim has older data. Keep the volumes, and delete these claims:".to_owned());
+            lines.extend(self.how_to_delete(record, None, &claims));
         }
         if lines.is_empty() {
             return Ok(());
         }
-        if !has_namespace {
-            let name = shell_quote(&record.namespace);
-            lines.push("Its namespace has to exist for that:".to_owned());
-            lines.extend(namespace.map(|_| {
-                self.kubectl(&format!("wait --for=delete namespace/{name} --timeout=30m"))
-            }));
-            lines.push(self.kubectl(&format!("create namespace {name}")));
-        }
         lines.push("Nothing was changed. Run this command again afterwards.".to_owned());
         bail!(Stop(lines))
+    }
+
+    async fn how_to_keep_logins(&self, plan: &Plan<'_>) -> anyhow::Result<Vec<String>> {
+        let record = plan.record;
+        let names: Vec<String> = plan.new_logins.iter().map(Need::to_string).collect();
+        let mut lines = vec![format!(
+            "The password will change: the operator writes a new one into {}.",
+            names.join(" and ")
+        )];
+        // The lines about the missing objects name the same file.
+        if plan.missing.is_empty() {
+            lines.push("To keep the old one, if you saved it as the denial of the deletion said, run this first:".to_owned());
+            lines.extend(self.how_to_get_the_namespace(record).await?);
+            lines.push(self.kubectl(&format!(
+                "create -f {}",
+                saved_file(&record.namespace, &record.database)
+            )));
+        }
+        Ok(lines)
+    }
+
+    async fn how_to_get_the_namespace(
+        &self,
+        record: &DatabaseRecord,
+    ) -> anyhow::Result<Vec<String>> {
+        let name = shell_quote(&record.namespace);
+        let create = self.kubectl(&format!("create namespace {name}"));
+        Ok(match self.get(&namespace_ref(&record.namespace)).await? {
+            None => vec![create],
+            Some(old) if old.is_terminating() => {
+                vec![
+                    self.kubectl(&format!("wait --for=delete namespace/{name} --timeout=30m")),
+                    create,
+                ]
+            }
+            Some(_) => Vec::new(),
+        })
     }
 }

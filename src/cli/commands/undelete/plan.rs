@@ -1,273 +1,278 @@
-//! Works out what is left of a deleted database, and what to make of it.
+//! Turns the way back into the claims to bind and the objects to create.
 
-use std::collections::BTreeSet;
+use std::time::Duration;
 
 use anyhow::{bail, ensure};
 use serde_json::{Value, json};
 
+use super::remains::{Remaining, Remains, as_first};
 use super::{Session, Source, Stop};
-use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
+use crate::api::history::database_record::{DatabaseRecord, RemovedObject, objects};
+use crate::base::gitops::Deployer;
 use crate::base::object::Object;
+use crate::base::shell::shell_quote;
 use crate::cli::terminal::columns::short_list;
-use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, claim_ref, volume_ref};
-use crate::model::inventory::UNDELETED_FROM;
-use crate::operators::{CompanionKinds, Undelete};
+use crate::model::assessment::{Start, age_of};
+use crate::model::inventory::{EngineFacts, Need, Purpose, UNDELETED_FROM};
+use crate::operators::{CompanionKinds, StartRule, Undelete};
 use crate::run::restore::fields::merged;
-use crate::run::restore::portable::disk_of;
 
-/// A volume that still has the data of its claim.
-pub(super) struct Remaining<'r> {
-    pub(super) recorded: &'r RecordedVolume,
-    pub(super) volume: Object,
-    /// Whether this command has given it its claim back.
-    is_rebound: bool,
-    /// Whether a claim that the record does not know has had it since.
-    was_reused: bool,
-}
+/// An object that went this shortly before its database is taken to have gone by the same mistake.
+const SAME_DELETION: Duration = Duration::from_hours(1);
+
+pub(super) const HELM_RELEASE: &str = "meta.helm.sh/release-name";
 
 pub(super) struct Plan<'p> {
     pub(super) record: &'p DatabaseRecord,
     pub(super) source: Source,
-    pub(super) volumes: Vec<&'p Remaining<'p>>,
+    pub(super) start: Start,
+    pub(super) starter: Starter,
+    pub(super) bindings: Vec<Binding<'p>>,
     /// The number of volumes that are left alone.
     pub(super) spare: usize,
-    /// What to create after the claims, in order. It is empty if the user has to do that.
+    /// What to create after the claims, in order.
     pub(super) objects: Vec<Object>,
     pub(super) left_out: &'p [String],
+    /// The objects that it needs, and that do not exist.
+    pub(super) missing: Vec<Need>,
+    /// The Secrets that the operator will fill with new passwords.
+    pub(super) new_logins: Vec<Need>,
+    pub(super) has_rule: bool,
 }
 
-/// Whether its operator makes standbys from the primary.
-pub(super) fn clones_standbys(record: &DatabaseRecord) -> bool {
-    Undelete::of(&record.reference().group).is_some()
+/// Who creates the resource of the database.
+#[derive(Debug, PartialEq)]
+pub(super) enum Starter {
+    Firebreak,
+    /// Helm, with this release. It would refuse objects that others have created, or conflict with their fields.
+    Helm(String),
+    Sync(Deployer),
+    User,
+    /// It exists already, and lacks some of its claims.
+    Nobody,
 }
 
-/// Returns the members of which every volume is left.
-pub(super) fn whole_members<'r>(
-    record: &'r DatabaseRecord,
-    remains: &[Remaining<'_>],
-) -> BTreeSet<&'r str> {
-    let is_left = |volume: &RecordedVolume| remains.iter().any(|own| own.recorded == volume);
-    let members = record
-        .volumes
-        .iter()
-        .map(|volume| volume.member.as_str())
-        .filter(|member| !member.is_empty());
-    members
-        .filter(|member| {
-            record.volumes.iter().filter(|volume| volume.member == *member).all(is_left)
-        })
-        .collect()
+/// A volume, and the claim that gets it.
+pub(super) struct Binding<'p> {
+    pub(super) own: &'p Remaining<'p>,
+    pub(super) claim: String,
 }
 
-/// Says what each source would bring back.
-pub(super) fn describe_remains(record: &DatabaseRecord, remains: &[Remaining<'_>]) -> String {
-    let time = record
-        .gone_at
-        .map(|time| format!(", as firebreak noted at {:.0}", time.0))
-        .unwrap_or_default();
-    let missing: Vec<&RecordedVolume> = record
-        .volumes
-        .iter()
-        .filter(|volume| remains.iter().all(|own| own.recorded != *volume))
-        .collect();
-    let volumes = match (remains.len(), missing.len()) {
-        (0, _) => "none is left".to_owned(),
-        (count, 0) => format!("{count} of {count} are left, with every write up to the deletion"),
-        (count, _) => format!(
-            "{count} are left, but not those of {}; a standby's may lack the last writes",
-            short_list(missing.iter().map(|volume| &volume.claim))
-        ),
-    };
-    let backup = record.backup.as_ref().map_or("none is known".to_owned(), |backup| {
-        let loss = backup.minutes_at_stake.map_or(
-            "the later writes that were not archived".to_owned(),
-            |minutes| {
-                format!("up to {minutes} minute{} of writes", if minutes == 1 { "" } else { "s" })
-            },
-        );
-        let threat = backup
-            .threat
-            .as_ref()
-            .map(|threat| format!("; it may be gone: {threat}"))
-            .unwrap_or_default();
-        format!("from {:.0}, in {}; a restore loses {loss}{threat}", backup.time.0, backup.location)
-    });
-    let mut lines = vec![
-        format!("{} was deleted{time}.", record.reference()),
-        format!("  volumes: {volumes}"),
-        format!("  backup:  {backup}"),
-    ];
-    let retained = missing.iter().filter(|volume| volume.retained && !volume.disk.is_empty());
-    lines.extend(retained.map(|volume| {
-        format!(
-            "  {} was on the disk {}, which may still exist unless it was freed",
-            volume.claim, volume.disk
-        )
-    }));
-    lines.join("\n")
+impl<'p> Binding<'p> {
+    fn unchanged(own: &'p Remaining<'p>) -> Self {
+        Self { own, claim: own.recorded.claim.clone() }
+    }
 }
 
 impl Session<'_> {
-    pub(super) async fn remains<'r>(
-        &self,
-        record: &'r DatabaseRecord,
-    ) -> anyhow::Result<Vec<Remaining<'r>>> {
-        let mut remains = Vec::new();
-        for recorded in &record.volumes {
-            let Some(volume) = self.get(&volume_ref(&recorded.volume)).await? else { continue };
-            let spec = &volume.value()["spec"];
-            let holder = &spec["claimRef"];
-            let holder_name = holder["name"].as_str().unwrap_or_default();
-            let is_own = holder.is_null()
-                || holder["namespace"] == record.namespace
-                    && holder_name.trim_start_matches(INSPECTION_PREFIX) == recorded.claim;
-            let claim = self.get(&claim_ref(&record.namespace, &recorded.claim)).await?;
-            let claim = claim.filter(|own| {
-                !super::steps::is_going(own, record)
-                    && own.value()["spec"]["volumeName"] == recorded.volume
-            });
-            let is_rebound =
-                claim.iter().any(|own| own.annotation(UNDELETED_FROM) == Some(&record.uid));
-            let was_reused = !is_rebound
-                && holder_name == recorded.claim
-                && holder["uid"].as_str().is_some_and(|uid| uid != recorded.claim_uid);
-            let stays = !volume.is_terminating()
-                && (claim.is_some() || spec["persistentVolumeReclaimPolicy"] == "Retain");
-            if is_own && stays && (recorded.disk.is_empty() || recorded.disk == disk_of(&volume)) {
-                remains.push(Remaining { recorded, volume, is_rebound, was_reused });
+    pub(super) async fn plan<'p>(&self, remains: &'p Remains<'p>) -> anyhow::Result<Plan<'p>> {
+        match self.source(remains).await? {
+            Source::Volumes => self.plan_from_volumes(remains),
+            Source::Backup => {
+                ensure!(
+                    self.args.primary.is_none(),
+                    "--primary applies only to volumes, and not to a backup; leave it out"
+                );
+                self.plan_from_backup(remains).await
             }
         }
-        Ok(remains)
     }
 
-    pub(super) async fn plan<'p>(
-        &self,
-        record: &'p DatabaseRecord,
-        remains: &'p [Remaining<'p>],
-    ) -> anyhow::Result<Plan<'p>> {
-        let has_volumes = !whole_members(record, remains).is_empty();
-        let present = self.get(&record.reference()).await?;
-        let is_in_use = |own: &Remaining<'_>| {
-            own.is_rebound || own.volume.value()["status"]["phase"] == "Bound"
-        };
-        // An earlier run may have chosen already.
-        let begun = match present {
-            Some(_) if !remains.iter().any(is_in_use) => Some(Source::Backup),
-            _ => remains.iter().any(|own| own.is_rebound).then_some(Source::Volumes),
-        };
-        let source = self.args.from.or(begun).unwrap_or(if has_volumes {
-            Source::Volumes
+    async fn source(&self, remains: &Remains<'_>) -> anyhow::Result<Source> {
+        // `successor` has made sure that a resource which exists is that of an earlier run.
+        let exists = self.get(&remains.record.reference()).await?.is_some();
+        let begun = if remains.volumes.iter().any(|own| own.is_rebound) {
+            Some(Source::Volumes)
+        } else if exists && remains.volumes.iter().all(|own| !own.is_claimed) {
+            Some(Source::Backup)
         } else {
-            Source::Backup
-        });
+            None
+        };
+        if let (Some(begun), Some(wanted)) = (begun, self.args.from) {
+            ensure!(
+                begun == wanted,
+                "an earlier run began with the other source; leave out --from, or first delete what it has created"
+            );
+        }
+        let best =
+            if remains.whole_members().is_empty() { Source::Backup } else { Source::Volumes };
+        Ok(self.args.from.or(begun).unwrap_or(best))
+    }
+
+    /// Returns the member that the user, or an earlier run, has chosen to start from.
+    fn chosen_member<'p>(&'p self, remains: &'p Remains<'p>) -> anyhow::Result<Option<&'p str>> {
+        let mut rebound =
+            remains.volumes.iter().filter(|own| own.is_rebound && !own.recorded.member.is_empty());
+        let moved = rebound.clone().find(|own| own.holder() != own.recorded.claim);
+        // Under the other rules, an earlier run may only have been interrupted after its first member.
+        let binds_one =
+            matches!(remains.rule(), Some(StartRule::PrimaryAlone | StartRule::PrimaryFirst));
+        let earlier =
+            moved.or(rebound.next().filter(|_| binds_one)).map(|own| own.recorded.member.as_str());
+        let Some(chosen) = self.args.primary.as_deref() else { return Ok(earlier) };
+        let whole = remains.whole_members();
         ensure!(
-            begun.is_none_or(|begun| begun == source),
-            "an earlier run began with the other source; leave out --from, or first delete what it has created"
+            whole.contains(&chosen),
+            "--primary {chosen:?} is no member whose volumes are left, expected one of {}",
+            short_list(&whole)
         );
         ensure!(
-            self.args.primary.is_none() || source == Source::Volumes && clones_standbys(record),
-            "--primary applies only to the volumes of {}; leave it out",
-            Undelete::operator_names()
+            earlier.is_none_or(|earlier| earlier == chosen),
+            "an earlier run has bound another member's claims; leave out --primary, or first delete those claims"
         );
-        if source == Source::Backup {
-            return from_backup(record, remains.len());
+        Ok(Some(chosen))
+    }
+
+    fn plan_from_volumes<'p>(&self, remains: &'p Remains<'p>) -> anyhow::Result<Plan<'p>> {
+        let record = remains.record;
+        let way = remains.way_back(self.chosen_member(remains)?);
+        let mut bindings: Vec<Binding<'p>> =
+            remains.volumes.iter().map(Binding::unchanged).collect();
+        let starter = starter(record, &way.start, remains.rule());
+        match &way.start {
+            Start::Impossible => {
+                bail!(Stop(vec!["No member has all of its volumes left.".to_owned()]))
+            }
+            Start::Undecided(primary) => {
+                bail!(self.how_to_find_the_primary(remains, primary.as_deref(), &way.missing))
+            }
+            Start::Alone(member) => {
+                bindings
+                    .retain(|binding| ["", member].contains(&binding.own.recorded.member.as_str()));
+                // Whoever else creates the StatefulSet starts its first member first.
+                if starter != Starter::Firebreak && remains.rule() != Some(StartRule::PrimaryAlone)
+                {
+                    for binding in
+                        bindings.iter_mut().filter(|own| !own.own.recorded.member.is_empty())
+                    {
+                        binding.claim = as_first(&binding.claim, record);
+                    }
+                }
+            }
+            Start::All | Start::AllAfter(_) | Start::ByHand => {}
         }
-        ensure!(has_volumes, Stop(vec!["No member has all of its volumes left.".to_owned()]));
-        let mut volumes: Vec<&Remaining<'_>> = remains.iter().collect();
-        if clones_standbys(record) {
-            let primary = self.primary(record, remains)?;
-            volumes.retain(|own| ["", primary].contains(&own.recorded.member.as_str()));
+        let mut created = Vec::new();
+        if starter == Starter::Firebreak {
+            created.extend(objects(&record.manifests).filter(|object| !object.is("", "Namespace")));
+            created.extend(removed_with_it(record));
         }
-        // A member that starts empty beside the others could become the one that they copy.
-        let is_whole = clones_standbys(record) || remains.len() == record.volumes.len();
-        let lacks_settings = record.left_out.iter().any(|field| field.contains(": spec."));
-        let creates = is_whole && record.operated_by.is_none() && !lacks_settings;
-        let objects =
-            objects(&record.manifests).filter(|object| creates && !object.is("", "Namespace"));
         Ok(Plan {
             record,
-            source,
-            spare: remains.len() - volumes.len(),
-            volumes,
-            objects: prepared(objects, record, source)?,
+            source: Source::Volumes,
+            starter,
+            spare: remains.volumes.len() - bindings.len(),
+            bindings,
+            objects: prepared(created.into_iter(), record, Source::Volumes)?,
             left_out: &record.left_out,
+            has_rule: remains.rule().is_some(),
+            start: way.start,
+            missing: way.missing,
+            new_logins: way.new_logins,
         })
     }
 
-    /// The operator makes a primary of whichever member it is given, and nothing would show the rows that it lacks.
-    fn primary<'p>(
-        &'p self,
-        record: &'p DatabaseRecord,
-        remains: &'p [Remaining<'p>],
-    ) -> anyhow::Result<&'p str> {
-        let whole = whole_members(record, remains);
-        let members: BTreeSet<&str> = record
-            .volumes
-            .iter()
-            .map(|own| own.member.as_str())
-            .filter(|member| !member.is_empty())
-            .collect();
-        let rebound = remains
-            .iter()
-            .find(|own| own.is_rebound && !own.recorded.member.is_empty())
-            .map(|own| own.recorded.member.as_str());
-        if let Some(chosen) = self.args.primary.as_deref().or(rebound) {
-            ensure!(
-                whole.contains(chosen),
-                "--primary {chosen:?} is no member whose volumes are left, expected one of {}",
-                short_list(&whole)
-            );
-            ensure!(
-                rebound.is_none_or(|earlier| earlier == chosen),
-                "an earlier run has bound another member's claims; leave out --primary, or first delete those claims"
-            );
-            return Ok(chosen);
-        }
-        let is_current = record.primary_is_final
-            && !record.restored
-            && !remains.iter().any(|own| own.was_reused);
-        let known = record
-            .primary
-            .as_deref()
-            .filter(|_| is_current)
-            .or(members.first().copied().filter(|_| members.len() == 1));
-        let cause = match known {
-            Some(primary) if whole.contains(primary) => return Ok(primary),
+    fn how_to_find_the_primary(
+        &self,
+        remains: &Remains<'_>,
+        gone: Option<&str>,
+        missing: &[Need],
+    ) -> Stop {
+        let record = remains.record;
+        let cause = match gone {
             Some(primary) => format!("The volumes of its primary, {primary}, are gone."),
             None => "firebreak did not see which member was the primary at the end.".to_owned(),
         };
-        bail!(Stop(vec![
-            format!(
-                "{cause} Starting from a member that is behind would lose rows without a sign."
-            ),
-            "To find out which has the newest data, run this, which mounts the volumes read-only:"
-                .to_owned(),
-            self.command(&record.uid, " --inspect"),
-        ]))
+        let mut lines = vec![format!(
+            "{cause} Starting from a member that is behind would lose rows without a sign."
+        )];
+        if super::inspect::can_inspect(record) {
+            lines.push("To find out which has the newest data, run this, which mounts the volumes read-only:".to_owned());
+            lines.push(self.command(&record.uid, " --inspect"));
+        } else {
+            lines.push("Find the member with the newest data, as by the last position in the log on each volume, and run its command:".to_owned());
+            for member in remains.whole_members() {
+                lines.push(
+                    self.command(&record.uid, &format!(" --primary {}", shell_quote(member))),
+                );
+            }
+        }
+        if !missing.is_empty() {
+            lines.push(format!(
+                "It will also need {}.",
+                short_list(missing.iter().map(Need::to_string))
+            ));
+        }
+        Stop(lines)
+    }
+
+    async fn plan_from_backup<'p>(&self, remains: &'p Remains<'p>) -> anyhow::Result<Plan<'p>> {
+        let record = remains.record;
+        let Some(backup) = &record.backup else {
+            bail!(Stop(vec![
+                "No backup of it is on record, so firebreak cannot restore it.".to_owned()
+            ]));
+        };
+        if backup.manifests.is_empty() {
+            bail!(Stop(vec![
+                "firebreak cannot restore this kind of backup by itself. This prints its place and its settings:".to_owned(),
+                format!("  firebreak backups --deleted {}/{}", record.namespace, record.database),
+            ]));
+        }
+        let created =
+            prepared(objects(&backup.manifests).chain(companions(record)), record, Source::Backup)?;
+        let missing = self.missing(record, created.iter().flat_map(Need::all_of).collect()).await?;
+        let (new_logins, missing) =
+            missing.into_iter().partition(|need| need.purpose == Purpose::ClientLogin);
+        Ok(Plan {
+            record,
+            source: Source::Backup,
+            start: Start::All,
+            starter: Starter::Firebreak,
+            bindings: Vec::new(),
+            spare: remains.volumes.len(),
+            objects: created,
+            left_out: &backup.left_out,
+            missing,
+            new_logins,
+            has_rule: true,
+        })
     }
 }
 
-fn from_backup(record: &DatabaseRecord, spare: usize) -> anyhow::Result<Plan<'_>> {
-    let Some(backup) = &record.backup else {
-        bail!(Stop(vec![
-            "No backup of it is on record, so firebreak cannot restore it.".to_owned()
-        ]));
-    };
-    let name = format!("{}/{}", record.namespace, record.database);
-    ensure!(
-        !backup.manifests.is_empty(),
-        Stop(vec!["firebreak cannot restore this kind of backup by itself. This prints its place and its settings:".to_owned(), format!("  firebreak backups --deleted {name}")])
-    );
-    let others = objects(&record.manifests).filter(|object| CompanionKinds::of(object).is_some());
-    let objects = prepared(objects(&backup.manifests).chain(others), record, Source::Backup)?;
-    Ok(Plan {
-        record,
-        source: Source::Backup,
-        volumes: Vec::new(),
-        spare,
-        objects,
-        left_out: &backup.left_out,
-    })
+fn starter(record: &DatabaseRecord, start: &Start, rule: Option<StartRule>) -> Starter {
+    let resource = record.resource();
+    // firebreak creates the resources of operators by itself, because their first member needs more than its claim.
+    if let Some(workload) =
+        resource.filter(|own| own.reference().group == "apps" && record.operated_by.is_none())
+    {
+        if let Some(deployer) = Deployer::of(&workload) {
+            return Starter::Sync(deployer);
+        }
+        if let Some(release) = workload.annotation(HELM_RELEASE) {
+            return Starter::Helm(release.to_owned());
+        }
+    }
+    let needs_a_person = *start == Start::ByHand
+        || rule.is_none() && EngineFacts(&record.engine).start_step().is_some();
+    let lacks_settings = record.left_out.iter().any(|field| field.contains(": spec."));
+    if record.operated_by.is_some() || needs_a_person || lacks_settings {
+        return Starter::User;
+    }
+    Starter::Firebreak
+}
+
+pub(super) fn went_with_it(removed: &RemovedObject, record: &DatabaseRecord) -> bool {
+    record.gone_at.is_none_or(|deleted| age_of(removed.time.0, deleted.0) < Some(SAME_DELETION))
+}
+
+fn removed_with_it(record: &DatabaseRecord) -> impl Iterator<Item = Object> {
+    record.removed.iter().filter(|own| went_with_it(own, record)).filter_map(RemovedObject::object)
+}
+
+/// Returns its poolers, schedules and the like.
+fn companions(record: &DatabaseRecord) -> impl Iterator<Item = Object> {
+    let all = objects(&record.manifests).chain(removed_with_it(record));
+    all.filter(|object| CompanionKinds::of(object).is_some())
 }
 
 /// Marks the objects, and removes what must not apply a second time.
@@ -295,16 +300,36 @@ fn prepared(
     objects.map(prepare).collect()
 }
 
-impl Plan<'_> {
+impl<'p> Plan<'p> {
+    /// Returns the plan for a database that exists again, and lacks the claims of these volumes.
+    pub(super) fn finishing(
+        remains: &'p Remains<'p>,
+        unbound: Vec<&'p Remaining<'p>>,
+    ) -> anyhow::Result<Self> {
+        let record = remains.record;
+        Ok(Self {
+            record,
+            source: Source::Volumes,
+            start: Start::All,
+            starter: Starter::Nobody,
+            spare: remains.volumes.iter().filter(|own| !own.is_claimed).count() - unbound.len(),
+            bindings: unbound.into_iter().map(Binding::unchanged).collect(),
+            objects: prepared(companions(record), record, Source::Volumes)?,
+            left_out: &[],
+            missing: remains.way_back(None).missing,
+            new_logins: Vec::new(),
+            has_rule: true,
+        })
+    }
+
     pub(super) fn resource(&self) -> Option<&Object> {
         self.objects.iter().find(|object| *object.reference() == self.record.reference())
     }
 
     pub(super) fn describe(&self) -> String {
-        let source = if self.source == Source::Volumes {
-            "its volumes"
-        } else {
-            "its backup, without the last writes"
+        let source = match self.source {
+            Source::Volumes => "its volumes",
+            Source::Backup => "its backup, without the last writes",
         };
         let mut lines = vec![
             format!("\nPlan: bring it back from {source}."),
@@ -313,26 +338,42 @@ impl Plan<'_> {
                 self.record.namespace
             ),
         ];
-        lines.extend(self.volumes.iter().map(|own| {
-            format!("  bind the volume {} to the claim {}", own.recorded.volume, own.recorded.claim)
-        }));
+        for Binding { own, claim } in &self.bindings {
+            let mut line =
+                format!("  bind the volume {} to the claim {claim}", own.recorded.volume);
+            if *claim != own.recorded.claim {
+                line += &format!(", so that the data of {} starts first", own.recorded.member);
+            }
+            lines.push(line);
+        }
         lines.extend(self.objects.iter().map(|object| format!("  create {}", object.reference())));
-        let has_schedule = self.objects.iter().any(CompanionKinds::is_schedule);
-        lines.extend(
-            (self.source == Source::Backup && has_schedule)
-                .then(|| "  start a first backup to its new archive".to_owned()),
-        );
-        lines.extend((self.spare > 0).then(|| {
-            format!("  leave its other volumes ({}) as they are, as a second chance", self.spare)
-        }));
-        lines.extend(
-            self.objects.is_empty().then(|| "  leave it to you to apply its manifest".to_owned()),
-        );
-        lines.extend(
-            self.left_out
-                .iter()
-                .map(|field| format!("Not in the record, because it may be a credential: {field}")),
-        );
+        if let (Start::Alone(member), Starter::Firebreak) = (&self.start, &self.starter)
+            && self.record.volumes.iter().any(|own| !["", member].contains(&own.member.as_str()))
+        {
+            lines.push(format!("  start {member} first, and let the other members copy it"));
+        }
+        if self.objects.iter().any(CompanionKinds::is_schedule) {
+            lines.push("  start a new backup".to_owned());
+        }
+        if self.spare > 0 {
+            lines.push(format!(
+                "  leave its other volumes ({}) as they are, as a second chance",
+                self.spare
+            ));
+        }
+        match &self.starter {
+            Starter::Helm(release) => {
+                lines.push(format!("  leave it to you to install the Helm release {release}"))
+            }
+            Starter::Sync(deployer) => {
+                lines.push(format!("  leave it to its sync to create it ({deployer})"))
+            }
+            Starter::User => lines.push("  leave it to you to apply its manifest".to_owned()),
+            Starter::Firebreak | Starter::Nobody => {}
+        }
+        for field in self.left_out {
+            lines.push(format!("Not in the record, because it may be a credential: {field}"));
+        }
         lines.join("\n")
     }
 }

@@ -4,47 +4,57 @@ use std::time::Duration;
 
 use anyhow::{anyhow, ensure};
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep};
+use tokio::time::sleep;
 
-use super::plan::{Plan, Remaining};
-use super::{Session, Source, Stop};
+use super::plan::{HELM_RELEASE, Plan, Starter};
+use super::remains::Remaining;
+use super::wait::Goal;
+use super::{Session, Source};
 use crate::api::history::database_record::{DatabaseRecord, objects};
-use crate::base::calendar::format_duration;
 use crate::base::gitops::Deployer;
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
+use crate::model::assessment::{Start, split_ordinal};
 use crate::model::inventory::{CLAIM, UNDELETED_FROM};
-use crate::operators::{CompanionKinds, DatabaseOperator, PrimaryFirst, Undelete};
-use crate::run::restore::fields::{items, merged, pick};
-use crate::run::supervise::stop::kubectl_name;
+use crate::operators::{CompanionKinds, Undelete};
+use crate::run::restore::fields::{merged, pick};
 
-const POLL_INTERVAL: Duration = Duration::from_millis(300);
+/// The binder can lose a race with itself, and then waits for its next resync unless the claim changes.
+const BINDER_PAUSE: Duration = Duration::from_millis(500);
 
 /// Annotation of a resource that does not have its standbys yet.
 const PRIMARY_ONLY: &str = "firebreak.dev/undelete-primary-only";
 
-/// Whether an object is being deleted, or waits for the garbage collector.
-pub(super) fn is_going(object: &Object, record: &DatabaseRecord) -> bool {
-    object.is_terminating()
-        || items(&object.value()["metadata"]["ownerReferences"])
-            .any(|owner| owner["uid"] == record.uid)
+pub(super) fn is_ready(resource: &Object) -> bool {
+    let status = &resource.value()["status"];
+    if let Some(undelete) = Undelete::of(&resource.reference().group) {
+        return (undelete.is_ready)(status);
+    }
+    if resource.reference().group != "apps" {
+        return status["state"] == "ready" || resource.has_condition(&["Ready"]);
+    }
+    status["readyReplicas"].as_u64().unwrap_or(0)
+        >= resource.value()["spec"]["replicas"].as_u64().unwrap_or(1)
 }
 
-fn is_ready(resource: &Object) -> bool {
-    let status = &resource.value()["status"];
-    match Undelete::of(&resource.reference().group) {
-        Some(undelete) => (undelete.is_ready)(status),
-        None => {
-            status["readyReplicas"].as_u64().unwrap_or(0)
-                >= resource.value()["spec"]["replicas"].as_u64().unwrap_or(1)
-        }
-    }
+fn has_phase(object: Option<&Object>, phase: &str) -> bool {
+    object.is_some_and(|own| own.value()["status"]["phase"] == phase)
 }
 
 impl Remaining<'_> {
     pub(super) fn claim_metadata(&self) -> Value {
         let claim: Value = serde_json::from_str(&self.recorded.manifest).unwrap_or_default();
         pick(&claim["metadata"], &["annotations", "labels"])
+    }
+
+    /// Whether its claim is a manifest of a chart or a sync. A StatefulSet copies no such marks to its claims.
+    fn is_deployed(&self) -> bool {
+        let claim = serde_json::from_str(&self.recorded.manifest)
+            .ok()
+            .and_then(|value| Object::new(value).ok());
+        claim.is_some_and(|claim| {
+            claim.annotation(HELM_RELEASE).is_some() || Deployer::of(&claim).is_some()
+        })
     }
 
     /// Returns the spec of a claim that fits this volume, and no other.
@@ -62,55 +72,24 @@ impl Remaining<'_> {
     }
 }
 
-/// Returns a resource with only the member that has the data. An empty one could otherwise win the election.
-fn primary_only(resource: &Object, first: &PrimaryFirst, plan: &Plan<'_>) -> Value {
-    let claims: Vec<Value> = plan.volumes.iter().map(|own| own.claim_metadata()).collect();
-    let members = (first.only)(resource, &claims);
-    merged(
-        resource.value().clone(),
-        &json!({"metadata": {"annotations": {PRIMARY_ONLY: "true"}}, "spec": {first.field: members}}),
-    )
+/// Returns the fields of a spec with which only the member that has the data starts. An empty one could otherwise win
+/// the election.
+fn primary_only(resource: &Object, plan: &Plan<'_>) -> Option<Value> {
+    let Start::Alone(member) = &plan.start else { return None };
+    if resource.is("apps", "StatefulSet") {
+        let (workload, ordinal) = split_ordinal(member)?;
+        if workload != resource.reference().name {
+            return Some(json!({"replicas": 0}));
+        }
+        return Some(json!({"replicas": 1, "ordinals": {"start": ordinal}}));
+    }
+    let first = Undelete::of_resource(resource)?.primary_first.as_ref()?;
+    let claims: Vec<Value> =
+        plan.bindings.iter().map(|binding| binding.own.claim_metadata()).collect();
+    Some(json!({first.field: (first.only)(resource, &claims)}))
 }
 
 impl Session<'_> {
-    /// Waits until an object, or its absence, meets a condition, and returns it.
-    pub(super) async fn wait_for(
-        &self,
-        object: &ObjectRef,
-        goal: &str,
-        is_met: impl Fn(Option<&Object>) -> bool,
-    ) -> anyhow::Result<Option<Object>> {
-        let started = Instant::now();
-        let mut shown = None;
-        loop {
-            let current = self.get(object).await?;
-            if is_met(current.as_ref()) {
-                return Ok(current);
-            }
-            let phase = current.as_ref().and_then(|own| own.value()["status"]["phase"].as_str());
-            let line = format!(
-                "waiting for {object} {goal}{}",
-                phase.map(|phase| format!(" ({phase})")).unwrap_or_default()
-            );
-            if started.elapsed() > Duration::from_secs(1)
-                && shown.replace(line.clone()).as_ref() != Some(&line)
-            {
-                self.say(&line)?;
-            }
-            ensure!(
-                started.elapsed() < self.args.timeout,
-                Stop(vec![
-                    format!(
-                        "Still {line} after {}. See why, and run this again:",
-                        format_duration(self.args.timeout)
-                    ),
-                    self.kubectl(&format!("describe {}", kubectl_name(object)))
-                ])
-            );
-            sleep(POLL_INTERVAL).await;
-        }
-    }
-
     /// Creates an object once its predecessor is gone, unless it exists. Returns the one in the cluster.
     pub(super) async fn create(
         &self,
@@ -129,17 +108,6 @@ impl Session<'_> {
             .map_err(|error| anyhow!("failed to create {reference}: {error}"))?;
         self.say(&format!("done: created {reference}"))?;
         Ok(created)
-    }
-
-    pub(super) async fn wait_until_settled(
-        &self,
-        object: &ObjectRef,
-        record: &DatabaseRecord,
-    ) -> anyhow::Result<Option<Object>> {
-        self.wait_for(object, "to finish being deleted", |own| {
-            own.is_none_or(|own| !is_going(own, record))
-        })
-        .await
     }
 
     async fn patch(&self, object: &ObjectRef, patch: &Value, effect: &str) -> anyhow::Result<()> {
@@ -173,7 +141,36 @@ impl Session<'_> {
         Ok(())
     }
 
-    /// Gives a volume a claim of this name. The volume is never without a `claimRef`, or any claim could take it.
+    /// Reserves a volume for a claim of this name. It is never without a `claimRef`, or any claim could take it.
+    async fn reserve(
+        &self,
+        own: &Remaining<'_>,
+        name: &str,
+        record: &DatabaseRecord,
+    ) -> anyhow::Result<()> {
+        let claim = self.wait_until_settled(&claim_ref(&record.namespace, name), record).await?;
+        if claim.is_some_and(|claim| claim.value()["spec"]["volumeName"].is_string()) {
+            return Ok(());
+        }
+        let volume = own.volume.reference();
+        let free =
+            self.wait_for(volume, Goal::Released, |stored| !has_phase(stored, "Bound")).await?;
+        let free = free.ok_or_else(|| anyhow!("{volume} has been deleted"))?;
+        let holder = &free.value()["spec"]["claimRef"];
+        if holder["uid"].is_string() || holder["name"] != name {
+            let reservation = json!({
+                "metadata": pick(&free.value()["metadata"], &["resourceVersion"]),
+                "spec": {"claimRef": {"namespace": record.namespace, "name": name, "uid": null, "resourceVersion": null}},
+            });
+            self.patch(volume, &reservation, &format!("reserved {volume} for the claim {name}"))
+                .await?;
+        }
+        // The binder would otherwise look at the claim again only after 15 seconds.
+        self.wait_for(volume, Goal::Available, |stored| !has_phase(stored, "Released")).await?;
+        Ok(())
+    }
+
+    /// Gives a volume a claim of this name.
     pub(super) async fn bind(
         &self,
         own: &Remaining<'_>,
@@ -181,150 +178,113 @@ impl Session<'_> {
         metadata: Value,
         record: &DatabaseRecord,
     ) -> anyhow::Result<()> {
-        let claim = claim_ref(&record.namespace, name);
-        let volume = own.volume.reference();
-        if self.wait_until_settled(&claim, record).await?.is_none() {
-            let free = self
-                .wait_for(volume, "to be released", |stored| {
-                    stored.is_none_or(|stored| stored.value()["status"]["phase"] != "Bound")
-                })
-                .await?;
-            let free = free.ok_or_else(|| anyhow!("{volume} has been deleted"))?;
-            let holder = &free.value()["spec"]["claimRef"];
-            if holder["uid"].is_string() || holder["name"] != name {
-                let reservation = json!({
-                    "metadata": pick(&free.value()["metadata"], &["resourceVersion"]),
-                    "spec": {"claimRef": {"namespace": record.namespace, "name": name, "uid": null, "resourceVersion": null}},
-                });
-                self.patch(
-                    volume,
-                    &reservation,
-                    &format!("reserved {volume} for the claim {name}"),
-                )
-                .await?;
-            }
-            // The binder would otherwise look at the claim again only after 15 seconds.
-            self.wait_for(volume, "to be available", |stored| {
-                stored.is_none_or(|stored| stored.value()["status"]["phase"] != "Released")
-            })
-            .await?;
-        }
-        let metadata = merged(
-            metadata,
-            &json!({"name": name, "namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}}),
-        );
-        let stored = self.create(json!({"apiVersion": "v1", "kind": CLAIM, "metadata": metadata, "spec": own.claim_spec()}), record).await?;
-        // The binder can lose a race with itself, and then waits for its next resync unless the claim changes.
-        if stored.value()["status"]["phase"] != "Bound" {
-            tokio::time::sleep(std::time::Duration::from_millis(500)).await;
+        self.reserve(own, name, record).await?;
+        let marks = json!({"name": name, "namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}});
+        let manifest = json!({"apiVersion": "v1", "kind": CLAIM, "metadata": merged(metadata, &marks), "spec": own.claim_spec()});
+        let stored = self.create(manifest, record).await?;
+        let claim = stored.reference();
+        if !has_phase(Some(&stored), "Bound") {
+            sleep(BINDER_PAUSE).await;
             let touch = json!({"metadata": {"annotations": {"firebreak.dev/rebound": "true"}}});
-            self.client.patch(&claim, &touch).await.ok();
+            // Without it, the wait is only longer.
+            drop(self.client.patch(claim, &touch).await);
         }
-        let bound = self
-            .wait_for(&claim, "to be bound", |stored| {
-                stored.is_some_and(|stored| stored.value()["status"]["phase"] == "Bound")
-            })
-            .await?;
+        let bound = self.wait_for(claim, Goal::Bound, |stored| has_phase(stored, "Bound")).await?;
         ensure!(
-            bound.is_some_and(|stored| stored.value()["spec"]["volumeName"] == volume.name),
+            bound.is_some_and(|stored| stored.value()["spec"]["volumeName"] == own.recorded.volume),
             "{claim} has another volume, because something else has created it meanwhile; run this again"
         );
         Ok(())
     }
 
     pub(super) async fn carry_out(&self, plan: &Plan<'_>) -> anyhow::Result<()> {
+        self.restore_namespace(plan.record).await?;
+        Box::pin(self.restore_claims(plan)).await?;
+        // A backup that starts before the database is ready fails.
+        let (schedules, others): (Vec<&Object>, Vec<&Object>) =
+            plan.objects.iter().partition(|object| CompanionKinds::is_schedule(object));
+        Box::pin(self.start(&others, plan)).await?;
+        for schedule in schedules {
+            let stored = self.create(schedule.value().clone(), plan.record).await?;
+            // One that this command has created starts a backup by itself.
+            if stored.annotation(UNDELETED_FROM) != Some(&plan.record.uid)
+                && let Some(companions) = CompanionKinds::of(schedule)
+                && let Some(backup) = (companions.first_backup)(&stored, &plan.record.uid)
+            {
+                self.create(backup, plan.record).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn restore_claims(&self, plan: &Plan<'_>) -> anyhow::Result<()> {
         let record = plan.record;
-        let resource = record.reference();
-        let undelete = Undelete::of(&resource.group);
-        self.restore_namespace(record).await?;
         // A claim goes only after its pod, so no old member runs beside the new ones.
         for own in &record.volumes {
             self.wait_until_settled(&claim_ref(&record.namespace, &own.claim), record).await?;
             self.end_inspection(&own.claim, record).await?;
         }
-        for own in &plan.volumes {
-            let mut metadata = own.claim_metadata();
-            for &(key, value) in undelete.iter().flat_map(|own| own.primary_labels) {
+        let primary_labels = Undelete::of(&record.reference().group)
+            .map(|own| own.primary_labels)
+            .unwrap_or_default();
+        let is_handed_over = matches!(plan.starter, Starter::Helm(_) | Starter::Sync(_));
+        for binding in &plan.bindings {
+            if is_handed_over && binding.own.is_deployed() {
+                self.reserve(binding.own, &binding.claim, record).await?;
+                continue;
+            }
+            let mut metadata = binding.own.claim_metadata();
+            for &(key, value) in primary_labels {
                 metadata = merged(metadata, &json!({"labels": {key: value}}));
             }
-            Box::pin(self.bind(own, &own.recorded.claim, metadata, record)).await?;
+            self.bind(binding.own, &binding.claim, metadata, record).await?;
         }
-        // A backup that starts before the database is ready fails.
-        let (schedules, first): (Vec<&Object>, Vec<&Object>) =
-            plan.objects.iter().partition(|object| CompanionKinds::is_schedule(object));
-        for object in first {
-            let value = match Undelete::of_resource(object)
-                .and_then(|own| own.primary_first.as_ref())
-            {
-                Some(first) if plan.source == Source::Volumes => primary_only(object, first, plan),
-                Some(_) | None => object.value().clone(),
-            };
-            let stored = self.create(value, record).await?;
-            ensure!(
-                *object.reference() != resource
-                    || stored.annotation(UNDELETED_FROM) == Some(&record.uid),
-                "something else has created {resource} meanwhile; run this again"
-            );
-        }
-        if let Some(wanted) = plan.resource() {
-            let ready = self
-                .wait_for(&resource, "to be ready", |stored| stored.is_some_and(is_ready))
-                .await?;
-            if ready.is_some_and(|own| own.annotation(PRIMARY_ONLY).is_some())
-                && let Some(first) = undelete.and_then(|own| own.primary_first.as_ref())
-            {
-                let patch = json!({"metadata": {"annotations": {PRIMARY_ONLY: null}}, "spec": pick(&wanted.value()["spec"], &[first.field])});
-                self.patch(&resource, &patch, "added the standbys").await?;
-            }
-        }
-        for schedule in schedules {
-            let stored = self.create(schedule.value().clone(), record).await?;
-            if plan.source == Source::Backup
-                && let Some(companions) = CompanionKinds::of(schedule)
-                && let Some(backup) = (companions.first_backup)(&stored, &record.uid)
-            {
-                self.create(backup, record).await?;
-            }
-        }
-        self.say(&self.what_is_left(plan).join("\n"))
+        Ok(())
     }
 
-    fn what_is_left(&self, plan: &Plan<'_>) -> Vec<String> {
+    /// Creates the database, and waits until it serves. The members without data are added only then.
+    async fn start(&self, objects: &[&Object], plan: &Plan<'_>) -> anyhow::Result<()> {
         let record = plan.record;
-        let name = format!("{}/{}", record.namespace, record.database);
-        let mut lines = Vec::new();
-        if let Some(resource) = plan.resource() {
-            lines.push(format!("\n{} is back. Check your data, and that `firebreak backups {name}` shows a new backup.", record.reference()));
-            if plan.source == Source::Backup
-                && let Some(undelete) = Undelete::of_resource(resource)
-            {
-                lines.push((undelete.after_restore)(resource));
+        let resource = record.reference();
+        let mut workloads = Vec::new();
+        let mut held_back = Vec::new();
+        for object in objects {
+            let mut manifest = object.value().clone();
+            let reduced = primary_only(object, plan).filter(|_| plan.source == Source::Volumes);
+            if let Some(spec) = &reduced {
+                manifest = merged(
+                    manifest,
+                    &json!({"metadata": {"annotations": {PRIMARY_ONLY: "true"}}, "spec": spec}),
+                );
             }
-        } else {
-            let owner = record
-                .operated_by
-                .clone()
-                .unwrap_or_else(|| format!("{} {}", record.kind, record.name));
-            lines.push(format!("\nThe claims of {name} are back, and it does not run yet. Left to do: create its Secrets as they were, and apply the manifest of {owner} with the same names and sizes."));
-            let of_operator =
-                DatabaseOperator::of_kind(&record.kind).and_then(|own| own.data.restart_caution);
-            let caution = match (record.engine.as_str(), of_operator) {
-                ("kafka", _) => Some(
-                    "Strimzi needs the old `status.clusterId` before it reconciles; it is in meta.properties on each volume.",
-                ),
-                (_, Some(caution)) => Some(caution),
-                _ if plan.volumes.len() + plan.spare < record.volumes.len() => Some(
-                    "Some members will start empty, so make sure that one with data becomes the primary.",
-                ),
-                _ => None,
-            };
-            lines.extend(caution.map(str::to_owned));
+            let stored = self.create(manifest, record).await?;
+            let is_resource = *object.reference() == resource;
+            ensure!(
+                !is_resource || stored.annotation(UNDELETED_FROM) == Some(&record.uid),
+                "something else has created {resource} meanwhile; run this again"
+            );
+            if is_resource || object.reference().group == "apps" {
+                workloads.push(object.reference().clone());
+            }
+            if let Some(Value::Object(fields)) =
+                reduced.filter(|_| stored.annotation(PRIMARY_ONLY).is_some())
+            {
+                held_back.push((object, fields));
+            }
         }
-        lines.extend((plan.spare > 0).then(|| "Once you are sure, `firebreak backups --volumes` says how to free its other volumes.".to_owned()));
-        if let Some(deployer) = record.resource().as_ref().and_then(Deployer::of) {
-            let [_, resume] = deployer.pause_and_resume();
-            lines.extend([format!("Make sure that it is in Git again. If you have paused {deployer}, then resume it:"), self.kubectl(&resume)]);
+        if plan.starter == Starter::Nobody {
+            workloads.push(resource);
         }
-        lines
+        for workload in &workloads {
+            self.wait_for(workload, Goal::Ready, |stored| stored.is_some_and(is_ready)).await?;
+        }
+        for (object, mut fields) in held_back {
+            for (field, value) in &mut fields {
+                *value = object.value()["spec"][field].clone();
+            }
+            let patch = json!({"metadata": {"annotations": {PRIMARY_ONLY: null}}, "spec": fields});
+            self.patch(object.reference(), &patch, "added the standbys").await?;
+        }
+        Ok(())
     }
 }

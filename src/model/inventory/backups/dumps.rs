@@ -6,11 +6,11 @@ use super::cron_job::{BACKS_UP, NamedDatabase};
 use super::records::{CompletedOperation, kind_and_name};
 use crate::base::object::Object;
 use crate::base::selector_text::is_dns_label;
-use crate::model::inventory::Origin;
 use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::list;
+use crate::model::inventory::{EngineFacts, Origin};
 use crate::operators::DatabaseOperator;
 
 pub(super) const DUMP_PROGRAMS: [&str; 8] = [
@@ -129,6 +129,42 @@ pub(super) fn dump_job(world: &World<'_>, database: &NamedDatabase<'_>) -> Optio
     Some(format!(
         "{job} seems to dump it; if it does, give the CronJob the annotation {BACKS_UP}: {}/{name}",
         database.namespace
+    ))
+}
+
+/// Describes a CronJob that is named after a dump program for this engine. Its script is in a ConfigMap or its image.
+pub(super) fn job_named_after_a_dump(
+    world: &World<'_>,
+    database: &NamedDatabase<'_>,
+    engine: &str,
+) -> Option<String> {
+    const PROGRAMS: [(&str, &[&str]); 4] = [
+        ("mariadb", &["mariadbdump", "mysqldump"]),
+        ("mongodb", &["mongodump"]),
+        ("mysql", &["mysqldump"]),
+        ("postgresql", &["pgdump"]),
+    ];
+    let keys_of = |cron_job: &Object| {
+        // The annotations say better what such a job dumps.
+        if cron_job.annotation(BACKS_UP).or(cron_job.annotation(DUMPED_HOSTS)).is_some() {
+            return Vec::new();
+        }
+        let chart = cron_job.label("app.kubernetes.io/name").unwrap_or_default();
+        let names = format!("{} {chart}", cron_job.reference().name).replace(['-', '_'], "");
+        let dumped = PROGRAMS.iter().filter(|(_, all)| all.iter().any(|one| names.contains(one)));
+        dumped.map(|(engine, _)| key_of(namespace(cron_job), engine)).collect()
+    };
+    let wanted = [key_of(database.namespace, EngineFacts(engine).base_name())];
+    let cron_job = *world.lookup(CRON_JOB, "dump-program", keys_of, &wanted).first()?;
+    let status = &cron_job.value()["status"];
+    let has_only_failed =
+        status["lastScheduleTime"].is_string() && status["lastSuccessfulTime"].is_null();
+    Some(format!(
+        "{} may dump it{}; if it does, give it the annotation {BACKS_UP}: {}/{}",
+        kind_and_name(cron_job),
+        if has_only_failed { ", and has never succeeded" } else { "" },
+        database.namespace,
+        database.names.first()?
     ))
 }
 

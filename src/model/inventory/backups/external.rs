@@ -2,7 +2,7 @@
 
 use super::attest::{LAST_BACKUP, attested, attested_by_resource};
 use super::cron_job::{BACKS_UP, BackupCronJobs, ChartSelector, NamedDatabase, namespaced_name};
-use super::dumps::dump_job;
+use super::dumps::{dump_job, job_named_after_a_dump};
 use super::records::{CompletedOperation, latest};
 use super::restore_job::RestoreJobs;
 use super::volumes::DataVolumes;
@@ -14,7 +14,7 @@ use crate::model::inventory::database::pod_set::{NAME_LABELS, PodSet};
 use crate::model::inventory::database::release::DatabaseRelease;
 use crate::model::inventory::{
     BackupFacts, BackupSource, Database, Lack, Origin, Pod, RunningBackup, TRUSTED_NAMESPACES,
-    Unseen,
+    UNDELETED_FROM, Unseen,
 };
 use crate::operators::BackupTool;
 
@@ -125,7 +125,11 @@ pub(in crate::model::inventory) fn of_release(
     let confirmed: Vec<_> = of_namespace().flat_map(|tool| tool.confirmed_restores()).collect();
     let restored = latest(&restores).max(latest(&confirmed));
     restores.extend(tools.restores());
-    let mut facts = BackupFacts::starting(sets().filter_map(PodSet::created).min(), &restores);
+    let mut since = sets().filter_map(PodSet::created).min();
+    if sets().any(|set| set.annotation_values(world, UNDELETED_FROM).into_iter().next().is_some()) {
+        since = world.continued_since(since, &tools.members);
+    }
+    let mut facts = BackupFacts::starting(since, &restores);
     let attested = attested(sets().flat_map(|set| set.annotation_values(world, LAST_BACKUP)));
     let possible_dump = tools.add_to(&mut facts, attested, world);
     facts.running = tools.cron_jobs.running(world);
@@ -138,6 +142,7 @@ pub(in crate::model::inventory) fn of_release(
         facts.may_have_more(
             of_namespace().find_map(|tool| tool.without_volume_data()).or(possible_dump),
         );
+        facts.may_have_more(job_named_after_a_dump(world, &tools.named, &release.engine));
         facts.may_have_more(Some(format!(
             "no backup CronJob was found; annotate the CronJob that backs it up with {BACKS_UP}"
         )));

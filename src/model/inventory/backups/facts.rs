@@ -29,6 +29,8 @@ pub(crate) struct BackupFacts {
     pub(crate) is_log_sole_problem: bool,
     /// The store of the log, if that is not kept with each backup.
     pub(crate) log_store: Option<BackupStore>,
+    /// Whether a finalizer of its resource deletes the archived log.
+    pub(crate) is_log_finalized: bool,
     /// Completion time of the oldest backup on record that the log can be replayed on.
     pub(crate) earliest: Option<Timestamp>,
     /// The major version of its data now.

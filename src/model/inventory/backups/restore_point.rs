@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 
 use crate::base::object::Object;
-use crate::model::inventory::BackupStore;
 use crate::model::inventory::cache::kinds::SNAPSHOT_CLASS;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::{list, text};
+use crate::model::inventory::{BackupStore, Origin};
 use crate::operators::DatabaseOperator;
 
 /// A backup that its tool records as a success.
@@ -85,6 +85,8 @@ pub(crate) enum BackupSource {
         name: String,
         is_owned: bool,
         is_retained: Option<bool>,
+        /// Whether the storage system keeps it inside its volume, whatever its class says about deletions.
+        is_in_volume: bool,
     },
     /// A backup of the whole namespace, by the backup tool of this name.
     Tool(&'static str),
@@ -135,8 +137,8 @@ impl BackupSource {
         let name = String::new();
         match *self {
             Self::Finalized { is_owned, .. } => Self::Finalized { name, is_owned },
-            Self::Snapshot { is_owned, is_retained, .. } => {
-                Self::Snapshot { name, is_owned, is_retained }
+            Self::Snapshot { is_owned, is_retained, is_in_volume, .. } => {
+                Self::Snapshot { name, is_owned, is_retained, is_in_volume }
             }
             Self::Operator | Self::Tool(_) | Self::Repository | Self::CronJob | Self::Declared => {
                 self.clone()
@@ -177,8 +179,41 @@ impl BackupSource {
             name: snapshot.reference().name.clone(),
             is_owned: !owners(snapshot).all(is_lasting),
             is_retained: class.map(|class| class.value()["deletionPolicy"] == "Retain"),
+            is_in_volume: class.is_some_and(keeps_snapshots_in_volume),
         }
     }
+
+    /// Returns the source of a snapshot that was not read, and so may go with anything.
+    pub(crate) fn of_unread_snapshot(name: &str) -> Self {
+        let name = name.to_owned();
+        Self::Snapshot { name, is_owned: true, is_retained: None, is_in_volume: false }
+    }
+
+    pub(crate) fn is_in_volume(&self) -> bool {
+        matches!(self, Self::Snapshot { is_in_volume: true, .. })
+    }
+}
+
+/// Longhorn copies a snapshot to its backup target, unless the class has this type.
+fn keeps_snapshots_in_volume(class: &Object) -> bool {
+    class.value()["driver"] == "driver.longhorn.io" && class.value()["parameters"]["type"] == "snap"
+}
+
+/// Says so if a schedule names a VolumeSnapshotClass that the cluster lacks.
+pub(crate) fn missing_snapshot_class(name: &str, world: &World<'_>) -> Option<String> {
+    if name.is_empty() {
+        return None;
+    }
+    let classes: Vec<&str> =
+        world.all(SNAPSHOT_CLASS).map(|class| class.reference().name.as_str()).collect();
+    // A world without any class may be one in which they were not read.
+    if classes.is_empty() || classes.contains(&name) || world.origin == Origin::Manifests {
+        return None;
+    }
+    Some(format!(
+        "needs the VolumeSnapshotClass {name}, which does not exist; the cluster has {}",
+        classes.join(", ")
+    ))
 }
 
 fn owners(object: &Object) -> impl Iterator<Item = (&str, &str)> {

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::records::CompletedOperation;
+use crate::base::calendar::parse_duration;
 use crate::base::object::Object;
 use crate::model::inventory::cache::kinds::{Kind, VOLUME_SNAPSHOT};
 use crate::model::inventory::cache::lookup::{Input, Outdated};
@@ -30,6 +31,8 @@ pub(crate) struct CopyKind {
     /// A field and its value once the copy is complete, if `time` alone does not show that.
     pub(crate) complete: Option<(&'static str, &'static str)>,
     pub(crate) time: &'static str,
+    /// How long the copy took, if `time` is its end. Its data is as old as its start.
+    pub(crate) duration: Option<&'static str>,
     pub(crate) role: CopyRole,
 }
 
@@ -53,12 +56,19 @@ const SNAPSHOTS: CopyKind = CopyKind {
     namespace: None,
     complete: Some(("/status/readyToUse", "true")),
     time: "/status/creationTime",
+    duration: None,
     role: CopyRole::Snapshot,
 };
 
 impl CopyKind {
     fn all() -> impl Iterator<Item = &'static Self> {
         std::iter::once(&SNAPSHOTS).chain(BackupTool::all().flat_map(|tool| tool.copies))
+    }
+
+    fn start_of(&self, copy: &Value) -> Option<Timestamp> {
+        let time = timestamp(copy, self.time)?;
+        let duration = self.duration.and_then(|field| parse_duration(text(copy, field)).ok());
+        time.checked_sub(duration.unwrap_or_default()).ok()
     }
 
     pub(crate) fn is_in_repository(&self) -> bool {
@@ -146,7 +156,7 @@ impl VolumeCopies {
                 let name = object.reference().name.clone();
                 copies.snapshots.extend(timestamp(value, source.time).map(|time| (time, name)));
             } else {
-                copies.in_repository = copies.in_repository.max(timestamp(value, source.time));
+                copies.in_repository = copies.in_repository.max(source.start_of(value));
                 copies.has_source |= source.role == CopyRole::Source;
             }
         }
@@ -230,10 +240,21 @@ impl DataVolumes {
     /// Adds the backups that copies outside a backup of the namespace form: the newest of all, and the newest of each sort
     /// that would outlive more.
     pub(super) fn add_copies(&self, world: &World<'_>, facts: &mut BackupFacts) {
-        let sorts: [fn(&BackupSource) -> bool; 4] = [
+        let sorts: [fn(&BackupSource) -> bool; 5] = [
             |source| *source == BackupSource::Repository,
-            |source| matches!(source, BackupSource::Snapshot { is_retained: Some(true), .. }),
-            |source| matches!(source, BackupSource::Snapshot { is_owned: false, .. }),
+            |source| {
+                matches!(
+                    source,
+                    BackupSource::Snapshot { is_retained: Some(true), is_in_volume: false, .. }
+                )
+            },
+            |source| {
+                matches!(
+                    source,
+                    BackupSource::Snapshot { is_owned: false, is_in_volume: false, .. }
+                )
+            },
+            |source| !source.is_in_volume(),
             |_| true,
         ];
         let mut copies: Vec<_> =

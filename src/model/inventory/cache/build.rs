@@ -23,8 +23,8 @@ use crate::model::inventory::manifests::planned_backups::PlannedBackups;
 use crate::model::inventory::objects::jobs::{chaos_cron_jobs, jobs};
 use crate::model::inventory::objects::owners::OwnerFacts;
 use crate::model::inventory::objects::pod::PodFacts;
-use crate::model::inventory::objects::scheduling::Volumes;
 use crate::model::inventory::objects::service::{Service, ServiceFacts};
+use crate::model::inventory::objects::volumes::Volumes;
 use crate::model::inventory::objects::{budget, empty, scaled, workload};
 use crate::model::inventory::{
     Group, GroupId, Inventory, Namespace, Node, NodeId, Origin, Pod, PodId, Resources,

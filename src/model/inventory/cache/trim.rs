@@ -11,6 +11,7 @@ use crate::model::inventory::data::directory;
 use crate::model::inventory::database::ContainerSummary;
 use crate::model::inventory::objects::namespace;
 use crate::model::inventory::objects::pod::is_dropped_annotation;
+use crate::model::inventory::objects::references;
 use crate::model::inventory::objects::template;
 use crate::model::inventory::objects::template::has_data_in_empty_dir;
 use crate::model::inventory::objects::workload::ANNOTATION_PREFIX;
@@ -64,6 +65,8 @@ const VOLUME: Paths = &[
     "spec/nodeAffinity",
     "spec/capacity/storage",
     "spec/csi/driver",
+    "spec/csi/nodePublishSecretRef",
+    "spec/csi/nodeStageSecretRef",
     "spec/csi/volumeHandle",
     "spec/csi/volumeAttributes/clusterID",
     "spec/csi/volumeAttributes/dataPool",
@@ -174,6 +177,7 @@ pub fn trim_for_recording(object: &Object) -> Option<Object> {
         merge(&mut retained, trim_template(full));
     } else if let (None, Some(pod_template)) = (row, full.pointer("/spec/template")) {
         retained["spec"]["template"] = trim_template(pod_template);
+        references::record(object, &mut retained["spec"]["template"]);
     }
     if kind == kinds::NAMESPACE {
         merge(&mut retained, namespace::trimmed(full));

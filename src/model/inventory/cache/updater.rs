@@ -18,7 +18,7 @@ use crate::model::inventory::backups::foreign::Claim;
 use crate::model::inventory::chaos::live;
 use crate::model::inventory::data::storage::StorageObjects;
 use crate::model::inventory::database::VolumeCopies;
-use crate::model::inventory::objects::scheduling::Volumes;
+use crate::model::inventory::objects::volumes::Volumes;
 use crate::model::inventory::{ClusterCache, Inventory, Node, Origin, SharedStr};
 
 /// Number of pods by which a section with several namespaces may grow, beyond doubling, until the cluster is divided again.

@@ -16,9 +16,9 @@ use crate::model::inventory::objects::lenient;
 use crate::model::inventory::objects::workload::Workload;
 use crate::model::inventory::profile::is_custom_group;
 use crate::model::inventory::{
-    BackupSource, Group, GroupId, Inventory, Keeping, Owner, PodId, SharedStr,
+    BackupSource, Group, GroupId, Inventory, Need, Owner, PodId, SharedStr,
 };
-use crate::operators::DatabaseOperator;
+use crate::operators::{DatabaseOperator, Undelete};
 
 /// Maximum length of a chain of owners. Owner references can form a cycle.
 const MAX_DEPTH: usize = 5;
@@ -50,6 +50,8 @@ pub(crate) struct DatabaseData {
     /// For a database that is gone, the objects whose deletion would delete its last backup.
     pub(crate) backup_holders: Vec<Owner>,
     pub(crate) volumes: Vec<DataVolume>,
+    /// What its workloads need besides their volumes, unless an operator creates them.
+    pub(crate) needs: BTreeSet<Need>,
     /// The claims of its pgBackRest repositories, or with the dumps of its backup CronJob.
     pub(crate) repositories: Vec<SharedStr>,
 }
@@ -63,15 +65,6 @@ impl DatabaseData {
     /// Whether its owner has chosen that every volume outlives its claim.
     pub(crate) fn has_only_retained_volumes(&self) -> bool {
         !self.volumes.is_empty() && self.volumes.iter().all(|volume| volume.retained_as.is_some())
-    }
-
-    /// Whether every volume would outlive its claim.
-    pub(crate) fn has_lasting_volumes(&self) -> bool {
-        !self.volumes.is_empty()
-            && self
-                .volumes
-                .iter()
-                .all(|volume| volume.retained_as.is_some() || volume.keeping == Keeping::Kept)
     }
 }
 
@@ -153,7 +146,9 @@ impl<'a> NamespaceData<'a> {
         lowest.extend(super::owner_kinds::owner_by_label(group, self.inventory));
         let notices =
             self.world.with_field(RESTORE_TEST, self.namespace, "/spec/database/name", &group.name);
+        let workloads = lowest.iter().filter(|_| resource.api_group == "apps").filter_map(exists);
         let data = DatabaseData {
+            needs: workloads.flat_map(|workload| workload.needs.iter().cloned()).collect(),
             created,
             generation: lowest.iter().filter_map(|owner| exists(owner)?.generation).sum(),
             predecessor_deleted: notices
@@ -343,8 +338,21 @@ impl<'a> NamespaceData<'a> {
             let chain = self.chain(Owner::app(STATEFUL_SET.name(), workload.name.clone()));
             collected_with.get_or_insert_default().extend(chain);
         }
+        let pod = member.map(|pod| self.inventory.pod(pod));
+        let labelled = Undelete::member_labels().find_map(|key| {
+            stored.and_then(|stored| stored.labels.get(key)).or_else(|| pod?.labels.get(key))
+        });
+        let member_name = match (labelled, pod, template) {
+            (Some(name), ..) => name.into(),
+            (None, Some(pod), _) => pod.name.clone(),
+            (None, None, Some((workload, _, ordinal))) => {
+                format!("{}-{ordinal}", workload.name).into()
+            }
+            (None, None, None) => claim.clone(),
+        };
         DataVolume {
             member,
+            member_name,
             template: template.map(|(workload, _, ordinal)| ClaimOrigin {
                 stateful_set: workload.name.clone(),
                 ordinal,

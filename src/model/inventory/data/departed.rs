@@ -13,7 +13,8 @@ use crate::base::object::Object;
 use crate::model::inventory::cache::kinds::CLAIM;
 use crate::model::inventory::cache::store::Store;
 use crate::model::inventory::{
-    DatabaseData, Group, Inventory, Labels, LastBackup, Origin, Owner, SharedStr,
+    DatabaseData, FIRST_POLICY, Group, Inventory, Keeping, Labels, LastBackup, Origin, Owner,
+    SharedStr,
 };
 
 /// The departed databases of each namespace.
@@ -156,6 +157,15 @@ impl Inventory {
         let mut objects: Vec<Value> =
             databases.clone().flat_map(|database| database.objects(namespace)).collect();
         objects.first()?;
+        for (claim, _) in databases.clone().flat_map(|database| &database.claims) {
+            if let Some((volume, Keeping::Kept)) = self.volume_of(namespace, claim) {
+                objects.push(json!({
+                    "apiVersion": "v1", "kind": "PersistentVolume",
+                    "metadata": {"name": volume.as_str(), "annotations": {FIRST_POLICY: "Delete"}},
+                    "spec": {"persistentVolumeReclaimPolicy": "Retain", "claimRef": {"namespace": namespace, "name": claim.as_str()}},
+                }));
+            }
+        }
         let own = self.namespace(namespace).filter(|own| !own.is_terminating())?;
         let metadata =
             json!({"name": namespace, "labels": own.labels, "annotations": own.annotations});

@@ -10,7 +10,7 @@ use crate::api::history::database_record::DatabaseRecord;
 use crate::api::history::deletion::DeletionRecords;
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
-use crate::model::inventory::objects::scheduling::ReleasedVolume;
+use crate::model::inventory::objects::volumes::ReleasedVolume;
 use crate::model::inventory::{Inventory, Origin};
 
 /// Time that a deletion may take to release its volumes. An earlier confirmation was for an earlier database.

@@ -10,6 +10,8 @@ pub(crate) struct DataVolume {
     pub(crate) claim: SharedStr,
     /// The member that mounts it.
     pub(crate) member: Option<PodId>,
+    /// Name of the member that it belongs to, also while that has no pod.
+    pub(crate) member_name: SharedStr,
     pub(crate) template: Option<ClaimOrigin>,
     /// The objects whose deletion makes the garbage collector delete it. `None` if the claim was not read.
     pub(crate) collected_with: Option<Vec<Owner>>,

@@ -190,6 +190,23 @@ impl EngineFacts<'_> {
         inherited(self.0, "removeMember")?.as_str()
     }
 
+    pub(crate) fn starts_together(self) -> bool {
+        self.has("startsTogether")
+    }
+
+    /// Whether the manifests decide which member is the primary, unless another program does.
+    pub(crate) fn has_fixed_primary(self) -> bool {
+        replication_model(self.0) == ReplicationModel::PrimaryReplica
+    }
+
+    pub(crate) fn start_step(self) -> Option<&'static str> {
+        inherited(self.0, "startStep")?.as_str()
+    }
+
+    pub(crate) fn password_reset(self) -> Option<&'static str> {
+        inherited(self.0, "resetPassword")?.as_str()
+    }
+
     pub(crate) fn lists_members(self) -> bool {
         self.has("listsMembers")
     }

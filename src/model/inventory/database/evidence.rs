@@ -8,7 +8,9 @@ use crate::model::inventory::backups::records::CompletedOperation;
 use crate::model::inventory::cache::kinds::Kind;
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::objects::lenient::{is_set, timestamp};
-use crate::model::inventory::{BackupFacts, Origin, Owner, Pod, PodId, Unseen, to_u32};
+use crate::model::inventory::{
+    BackupFacts, Origin, Owner, Pod, PodId, UNDELETED_FROM, Unseen, to_u32,
+};
 
 /// The objects and pods in the inventory that belong to one database.
 pub(crate) struct Evidence<'e> {
@@ -43,9 +45,18 @@ impl<'e> Evidence<'e> {
         timestamp(self.value(), "/metadata/creationTimestamp")
     }
 
+    /// Returns since when its backups hold its present data.
+    pub(crate) fn data_since(&self) -> Option<Timestamp> {
+        if self.annotation(UNDELETED_FROM).is_empty() {
+            return self.created();
+        }
+        let members: Vec<&Pod> = self.members().map(|(_, pod)| pod).collect();
+        self.world.continued_since(self.created(), &members)
+    }
+
     /// Starts the facts about its backups.
     pub(crate) fn backup_facts(&self, restores: &[CompletedOperation]) -> BackupFacts {
-        let mut facts = BackupFacts::starting(self.created(), restores);
+        let mut facts = BackupFacts::starting(self.data_since(), restores);
         if !self.is_recorded() {
             facts.unseen.get_or_insert(Unseen::Manifests);
         }

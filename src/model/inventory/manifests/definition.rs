@@ -5,8 +5,9 @@ use std::sync::Arc;
 
 use crate::base::object::Object;
 use crate::model::inventory::cache::world::{World, namespace};
+use crate::model::inventory::objects::lenient::text;
 use crate::model::inventory::objects::owners::{OwnerFacts, owners};
-use crate::model::inventory::{Group, GroupId, Inventory, Origin, Owner, Pod};
+use crate::model::inventory::{Group, GroupId, Inventory, Kind, Origin, Owner, Pod};
 use crate::operators::{BackupPlugin, DatabaseOperator};
 
 /// Start of the annotations that accept a risk. The rest is the reason of the finding.
@@ -19,6 +20,8 @@ pub(crate) struct Definition {
     pub(crate) resource: Option<Arc<Object>>,
     /// Other objects that say where its backups are stored.
     pub(crate) backup_objects: Vec<Arc<Object>>,
+    /// The objects that `undelete` creates again with it, such as its poolers and schedules.
+    pub(crate) companions: Vec<Arc<Object>>,
     /// Values of the [`ACCEPT_RISK`] annotations of its resource and workloads, by reason.
     pub(crate) accepted_risks: BTreeMap<String, String>,
     /// Whether its workload leaves pods as they are when its template changes.
@@ -60,6 +63,19 @@ pub(in crate::model::inventory) fn backup_settings(world: &World<'_>) -> Vec<Arc
         }
     }
     all
+}
+
+fn companions(world: &World<'_>, group: &Group) -> Vec<Arc<Object>> {
+    let Some(operator) = DatabaseOperator::of_database(group) else { return Vec::new() };
+    let Some(companions) = operator.undelete.as_ref().and_then(|own| own.companions.as_ref())
+    else {
+        return Vec::new();
+    };
+    let of_kind = |kind: &&'static str| {
+        world.shared_objects(Kind::new(operator.group, kind), &group.namespace)
+    };
+    let all = companions.kinds.iter().filter_map(of_kind).flat_map(BTreeMap::values);
+    all.filter(|object| group.name == text(object.value(), companions.database)).cloned().collect()
 }
 
 impl Definition {
@@ -107,6 +123,7 @@ impl Definition {
         Self {
             resource: resource.cloned(),
             backup_objects,
+            companions: companions(world, group),
             accepted_risks,
             is_rolled_by_hand: workload.is_some_and(|workload| workload.is_rolled_by_hand),
             // A cluster has the default filled in, but the snapshots of earlier releases left it out.

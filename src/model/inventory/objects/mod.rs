@@ -9,6 +9,8 @@ pub(super) mod scheduling;
 pub(super) mod pod;
 pub(super) mod node;
 pub(super) mod restart;
+pub(super) mod references;
+pub(super) mod volumes;
 pub(super) mod namespace;
 pub(super) mod service;
 pub(super) mod budget;

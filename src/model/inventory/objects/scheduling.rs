@@ -7,16 +7,16 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::lenient::{is_true, list, map, text};
+use super::volumes::Volume;
 use crate::base::object::{Field, Object};
-use crate::base::selector::{LabelSelector, Labelled, Operator, Requirement, expressions};
+use crate::base::selector::{LabelSelector, Labelled, Operator, expressions};
 use crate::cel::functions::approximate_quantity;
 use crate::model::inventory::cache::intern::SharedStr;
 use crate::model::inventory::chaos::select::label_selection;
-use crate::model::inventory::data::storage::Backend;
 use crate::model::inventory::{Inventory, Node, NodeId, Pod, PodId, SelectionTime};
 
 const HOSTNAME: &str = "kubernetes.io/hostname";
-const ZONE: &str = "topology.kubernetes.io/zone";
+pub(super) const ZONE: &str = "topology.kubernetes.io/zone";
 const REQUIRED: &str = "requiredDuringSchedulingIgnoredDuringExecution";
 
 /// Amounts of millicores, bytes of memory and pods.
@@ -59,11 +59,11 @@ impl Amounts {
 
 /// A required node affinity. One of its terms must match, unless it has none.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub(super) struct NodeAffinity(Vec<Option<LabelSelector>>);
+pub(super) struct NodeAffinity(pub(super) Vec<Option<LabelSelector>>);
 
 impl NodeAffinity {
     /// A term that cannot be evaluated, such as one with `Gt`, matches no node.
-    fn read(selector: &Value) -> Self {
+    pub(super) fn read(selector: &Value) -> Self {
         let read_term = |term| {
             let term = Field::at("", term);
             let mut requirements = expressions(&term.get("matchExpressions")).ok()?;
@@ -73,7 +73,7 @@ impl NodeAffinity {
         Self(list(selector, "/nodeSelectorTerms").iter().map(read_term).collect())
     }
 
-    fn matches(&self, node: &impl Labelled) -> bool {
+    pub(super) fn matches(&self, node: &impl Labelled) -> bool {
         self.0.is_empty() || self.0.iter().flatten().any(|term| term.matches(node))
     }
 }
@@ -174,154 +174,11 @@ impl NodeOffer {
     }
 }
 
-/// Annotation of a volume that firebreak has set to `Retain`, with the policy that it had.
-pub(crate) const FIRST_POLICY: &str = "firebreak.dev/first-reclaim-policy";
-
-/// A volume that has outlived its claim.
-#[derive(Debug, Clone, PartialEq)]
-pub(crate) struct ReleasedVolume {
-    pub(crate) name: SharedStr,
-    pub(crate) namespace: SharedStr,
-    pub(crate) claim: SharedStr,
-    pub(crate) since: Option<jiff::Timestamp>,
-    pub(crate) is_kept: bool,
-}
-
-/// Who has decided what becomes of a volume without its claim.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Default)]
-pub(crate) enum Keeping {
-    /// Its class or its owner.
-    #[default]
-    Untouched,
-    /// firebreak has set it to `Retain`.
-    Kept,
-    /// Something has changed that again.
-    Reset,
-}
-
-/// A PersistentVolume.
-#[derive(Debug, Clone, PartialEq)]
-pub(crate) struct Volume {
-    /// Namespace and name of the PVC that it is bound to.
-    claim: Option<(SharedStr, SharedStr)>,
-    affinity: NodeAffinity,
-    pub(crate) bytes: Option<u64>,
-    pub(crate) name: SharedStr,
-    pub(in crate::model::inventory) keeping: Keeping,
-    pub(crate) created: Option<jiff::Timestamp>,
-    released: Option<Box<ReleasedVolume>>,
-    /// Its name, if its owner has chosen that it outlives its claim.
-    pub(in crate::model::inventory) retained_as: Option<SharedStr>,
-    pub(in crate::model::inventory) backend: Option<Box<Backend>>,
-}
-
-impl Volume {
-    pub(in crate::model::inventory) fn from_object(object: &Object) -> Self {
-        let volume = object.value();
-        let claim = &volume["spec"]["claimRef"];
-        let is_bound = claim.is_object() && volume["status"]["phase"] != "Released";
-        let mut affinity = NodeAffinity::read(&volume["spec"]["nodeAffinity"]["required"]);
-        // Older volumes have only a label, which lists their zones.
-        if let Some(zones) = object.label(ZONE).filter(|_| affinity.0.is_empty()) {
-            let values = zones.split("__").map(str::to_owned).collect();
-            let in_zones = Requirement { key: ZONE.to_owned(), operator: Operator::In, values };
-            affinity.0.push(Some(LabelSelector { requirements: vec![in_zones] }));
-        }
-        let name: SharedStr = object.reference().name.as_str().into();
-        let is_retained = volume["spec"]["persistentVolumeReclaimPolicy"] == "Retain";
-        let keeping = match object.annotation(FIRST_POLICY) {
-            None => Keeping::Untouched,
-            Some(_) if is_retained => Keeping::Kept,
-            Some(_) => Keeping::Reset,
-        };
-        let released = (is_retained && claim.is_object() && !is_bound).then(|| ReleasedVolume {
-            name: name.clone(),
-            namespace: text(claim, "/namespace").into(),
-            claim: text(claim, "/name").into(),
-            since: super::lenient::timestamp(volume, "/status/lastPhaseTransitionTime"),
-            is_kept: keeping == Keeping::Kept,
-        });
-        Self {
-            keeping,
-            created: super::lenient::timestamp(volume, "/metadata/creationTimestamp"),
-            released: released.map(Box::new),
-            claim: is_bound
-                .then(|| (text(claim, "/namespace").into(), text(claim, "/name").into())),
-            affinity,
-            backend: Backend::of(object).map(Box::new),
-            bytes: super::claims::storage_bytes(&volume["spec"]["capacity"]),
-            retained_as: (is_retained && keeping == Keeping::Untouched).then(|| name.clone()),
-            name,
-        }
-    }
-}
-
 /// The nodes and volumes of a cluster, by name.
 #[derive(Debug, Clone, Default)]
 pub(in crate::model::inventory) struct StoredScheduling {
     pub(crate) nodes: BTreeMap<SharedStr, Arc<NodeOffer>>,
     pub(crate) volumes: BTreeMap<SharedStr, Arc<Volume>>,
-}
-
-/// The volumes of an inventory.
-#[derive(Debug, Default)]
-pub(in crate::model::inventory) struct Volumes {
-    /// By the namespace and name of their PVCs.
-    bound: BTreeMap<(SharedStr, SharedStr), Arc<Volume>>,
-    released: Vec<ReleasedVolume>,
-}
-
-impl Volumes {
-    /// Returns the namespace of each claim that has another volume in `other`, or none.
-    pub(in crate::model::inventory) fn not_in<'v>(
-        &'v self,
-        other: &'v Self,
-    ) -> impl Iterator<Item = &'v SharedStr> {
-        self.bound
-            .iter()
-            .filter(|(claim, volume)| {
-                other.bound.get(*claim).is_none_or(|same| !Arc::ptr_eq(same, volume))
-            })
-            .map(|((namespace, _), _)| namespace)
-    }
-
-    pub(crate) fn of(stored: &StoredScheduling) -> Self {
-        let bound = |volume: &Arc<Volume>| Some((volume.claim.clone()?, Arc::clone(volume)));
-        Self {
-            bound: stored.volumes.values().filter_map(bound).collect(),
-            released: stored
-                .volumes
-                .values()
-                .filter_map(|volume| volume.released.as_deref().cloned())
-                .collect(),
-        }
-    }
-}
-
-impl Inventory {
-    pub(crate) fn bound_volume(&self, namespace: &str, claim: &str) -> Option<&Volume> {
-        let volumes = &self.resources.volumes.bound;
-        volumes.get(&(namespace.into(), claim.into())).map(Arc::as_ref)
-    }
-
-    /// Returns when the volume of a claim was created.
-    pub(crate) fn volume_created(&self, namespace: &str, claim: &str) -> Option<jiff::Timestamp> {
-        self.bound_volume(namespace, claim)?.created
-    }
-
-    pub(crate) fn released_volumes(&self) -> &[ReleasedVolume] {
-        &self.resources.volumes.released
-    }
-
-    /// Returns the name of the volume of a claim, and whether firebreak keeps it.
-    pub(crate) fn volume_of(&self, namespace: &str, claim: &str) -> Option<(&SharedStr, Keeping)> {
-        self.bound_volume(namespace, claim).map(|volume| (&volume.name, volume.keeping))
-    }
-
-    /// Whether the volume of a claim is known to outlive it.
-    pub(crate) fn retains_volume_of(&self, namespace: &str, claim: &str) -> bool {
-        self.bound_volume(namespace, claim).is_some_and(|volume| volume.retained_as.is_some())
-    }
 }
 
 impl Node {
@@ -408,7 +265,7 @@ impl Inventory {
     fn volumes_match(&self, node: &NodeLabels<'_>, pod: &Pod) -> Option<bool> {
         let mut result = Some(true);
         for claim in pod.claims.iter() {
-            match self.resources.volumes.bound.get(&(pod.namespace.clone(), claim.clone())) {
+            match self.bound_volume(&pod.namespace, claim) {
                 Some(volume) if !volume.affinity.matches(node) => return Some(false),
                 Some(_) => {}
                 None => result = None,

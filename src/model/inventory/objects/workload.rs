@@ -11,7 +11,7 @@ use super::pod::PodFacts;
 use crate::base::object::Object;
 use crate::model::inventory::cache::intern::{Interner, Labels, SharedStr};
 use crate::model::inventory::cache::world::{World, namespace};
-use crate::model::inventory::{Group, Owner, Pod, PodId, to_u32};
+use crate::model::inventory::{Group, Need, Owner, Pod, PodId, to_u32};
 
 /// Intermediate owners, which are replaced by their own owner.
 pub(super) const INTERMEDIATE_KINDS: [&str; 2] = ["ReplicaSet", "ReplicationController"];
@@ -49,6 +49,8 @@ pub(crate) struct Workload {
     pub(in crate::model::inventory) has_finished: bool,
     /// Names of its `volumeClaimTemplates`.
     pub(in crate::model::inventory) claims: Arc<[SharedStr]>,
+    /// What it needs besides its claims, if it has any.
+    pub(in crate::model::inventory) needs: Box<[Need]>,
     /// Whether its claims are deleted with it.
     pub(in crate::model::inventory) deletes_claims: bool,
     /// Whether the claims of the pods that a scale-down removes are deleted.
@@ -77,6 +79,7 @@ impl Workload {
         let retention = &value["spec"]["persistentVolumeClaimRetentionPolicy"];
         Self {
             claims: claims.collect(),
+            needs: Need::of_workload(object).into_iter().collect(),
             deletes_claims: retention["whenDeleted"] == "Delete",
             deletes_scaled_claims: retention["whenScaled"] == "Delete",
             namespace: interner.string(namespace(object)),

@@ -14,6 +14,7 @@ mod quorum;
 
 use super::cache::intern::SharedStr;
 use super::{PodId, Quorum};
+use crate::api::profile::ProfileStartRule;
 use crate::base::selector::LabelSelector;
 pub(crate) use expression::Expression;
 pub(super) use expression::{Bindings, Evaluator, MemberView, Related, Resource};
@@ -57,6 +58,7 @@ pub(crate) struct Profile {
     /// Labels of the operator's pods, if it performs the failover.
     pub(crate) failover_by: Option<LabelSelector>,
     pub(crate) data_volumes: Vec<String>,
+    pub(crate) start_rule: Option<ProfileStartRule>,
 }
 
 /// A condition that distinguishes members from other pods with their labels. All parts must hold.

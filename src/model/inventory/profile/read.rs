@@ -8,6 +8,7 @@ use super::{
     Assumption, Expression, MemberRequirement, MemberSelector, Profile, QuorumCount, QuorumRule,
     ResourceKind,
 };
+use crate::api::profile::ProfileStartRule;
 use crate::base::object::{Field, Object, Unreadable};
 use crate::base::selector::{LabelSelector, Operator};
 use crate::base::selector_text::read_valid;
@@ -157,7 +158,19 @@ impl Reader {
                 .filter(Field::is_set)
                 .map(|field| self.members(&field, false)),
             data_volumes,
+            start_rule: self.start_rule(&spec.get("startRule")),
             ..profile
+        }
+    }
+
+    fn start_rule(&mut self, field: &Field<'_>) -> Option<ProfileStartRule> {
+        match self.text(field)?.as_str() {
+            "Together" => Some(ProfileStartRule::Together),
+            "PrimaryFirst" => Some(ProfileStartRule::PrimaryFirst),
+            _ => {
+                self.errors.push(field.unreadable("Together or PrimaryFirst"));
+                None
+            }
         }
     }
 

@@ -15,7 +15,7 @@ use tokio::time::Instant;
 use super::leader::{LeaderTask, task};
 use super::passes::{Pace, Passes};
 use super::queue::{Requeue, hash_of};
-use crate::admit::database_record::{Primary, Recordable};
+use crate::admit::database_record::Recordable;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::database_record::DatabaseRecord;
 use crate::cluster::k8s::Clock;
@@ -24,7 +24,7 @@ use crate::cluster::k8s::database_records::{NAMESPACE_LABEL, VERSION_LABEL};
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient, plural_of, with_timeout};
 use crate::cluster::k8s::view::ViewSource;
 use crate::guard::policy::PolicySet;
-use crate::model::assessment::age_of;
+use crate::model::assessment::{Primary, age_of};
 use crate::model::inventory::{Inventory, Revision, SharedStr, UNDELETED_FROM};
 
 const PAUSE: Duration = Duration::from_millis(250);
@@ -89,8 +89,10 @@ impl Gone {
     }
 
     fn bound_claims<'g>(&'g self, inventory: &'g Inventory) -> impl Iterator<Item = &'g String> {
-        let bound = self.volumes.iter().filter(|(claim, volume)| {
-            inventory.volume_of(&self.namespace, claim).is_some_and(|(name, _)| name == volume)
+        // `undelete` may have given a member the volume of another.
+        let is_own = |name: &SharedStr| self.volumes.iter().any(|(_, volume)| name == volume);
+        let bound = self.volumes.iter().filter(move |(claim, _)| {
+            inventory.volume_of(&self.namespace, claim).is_some_and(|(name, _)| is_own(name))
         });
         bound.map(|(claim, _)| claim)
     }

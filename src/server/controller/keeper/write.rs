@@ -1,20 +1,27 @@
 //! Retains the volumes of one database, and writes its record. The cache has only facts about most of its objects, so
 //! they are read again.
 
+use std::time::Duration;
+
 use jiff::Timestamp;
 use serde_json::json;
 
 use crate::admit::database_record::Recordable;
 use crate::api::common::values::Rfc3339Time;
-use crate::api::history::database_record::{DatabaseRecord, RecordedVolume};
+use crate::api::history::database_record::{
+    DatabaseRecord, RecordedVolume, RemovedObject, objects as objects_of,
+};
 use crate::base::object::Object;
 use crate::cluster::k8s::database_records as records;
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref, volume_ref};
 use crate::cluster::k8s::dynamic::{
     ApiError, Consistency, DynamicClient, kind_ref, named_ref, plural_of,
 };
+use crate::model::assessment::age_of;
 use crate::model::inventory::FIRST_POLICY;
 use crate::operators::Undelete;
+
+const REMOVED_PERIOD: Duration = Duration::from_hours(24);
 
 #[derive(Clone, Copy)]
 pub(super) struct Written {
@@ -32,7 +39,10 @@ pub(super) async fn update(
     let names = database.names();
     let (mut volumes, is_complete) = volumes(client, database).await?;
     let member = database.group.members.first().map(|pod| &database.inventory.pod(*pod).name);
-    let pod = match member.filter(|_| database.is_recreatable() && names.api_version != "apps/v1") {
+    // `undelete --inspect` needs the image of PostgreSQL, which only the manifest of a workload has.
+    let pod = match member
+        .filter(|_| names.engine == "postgresql" && names.api_version != "apps/v1")
+    {
         Some(name) => client.list_one(&named_ref("", "v1", "Pod", &names.namespace, name)).await?,
         None => None,
     };
@@ -68,10 +78,35 @@ pub(super) async fn update(
     if record.pod.is_empty() {
         record.pod.clone_from(&old.pod);
     }
+    record.removed = removed_objects(&old, &record, now);
     if is_complete || record != old {
         records::store(client, &record, Some(if is_complete { version } else { 0 })).await?;
     }
     Ok(Some(Written { is_complete }))
+}
+
+/// Returns the objects that an earlier record had, and that have gone in the last day.
+fn removed_objects(
+    old: &DatabaseRecord,
+    new: &DatabaseRecord,
+    now: Timestamp,
+) -> Vec<RemovedObject> {
+    let present: Vec<Object> = objects_of(&new.manifests).collect();
+    let just_gone = old
+        .manifests
+        .iter()
+        .map(|manifest| RemovedObject { time: Rfc3339Time(now), manifest: manifest.clone() });
+    let mut removed: Vec<RemovedObject> = old.removed.iter().cloned().chain(just_gone).collect();
+    removed.retain(|own| {
+        // A workload that was removed is a member less, and no companion.
+        let is_gone_companion = |object: Object| {
+            object.reference().group != "apps"
+                && present.iter().all(|other| other.reference() != object.reference())
+        };
+        age_of(own.time.0, now) < Some(REMOVED_PERIOD)
+            && own.object().is_some_and(is_gone_companion)
+    });
+    removed
 }
 
 /// Returns the claims that hold data, and whether each volume is retained as it should be.

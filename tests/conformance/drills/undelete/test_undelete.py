@@ -65,16 +65,16 @@ def test_cluster_deleted_after_a_failover(guarded: Cluster, node: Node, results:
         assert database.primary() == primary
 
         # The data and WAL volumes of the old primary remain as a second chance.
-        freed, other = database.volumes("Released")
-        assert volumes.has_data(node, freed)
-        listing = guarded.firebreak("backups", "--volumes").stdout
+        spare = database.volumes("Released")
+        assert [volumes.has_data(node, volume) for volume in spare] == [True, True]
+        listing = guarded.firebreak("backups", "--volumes", database.reference).stdout
         print(listing)
-        command.follow(guarded, listing, rf"\b{freed}\b")
-        until("the volume to go", lambda: freed not in database.volumes(), interval=2)
-        assert not volumes.has_data(node, freed)
-        assert volumes.has_data(node, other)
+        command.follow(guarded, listing)
+        until("the volumes to go", lambda: not database.volumes("Released"), interval=2)
+        assert not any(volumes.has_data(node, volume) for volume in spare)
+        assert all(volumes.has_data(node, volume) for volume in database.volumes("Bound"))
         assert database.missing(database.wait_for_writes()) == []
-        results.add("undelete: the command that frees a volume", "", "its files were deleted, and no others")
+        results.add("undelete: the command that frees the spare volumes", "", "their files were deleted, and no others")
 
 
 @pytest.mark.tools(CLOUDNATIVE_PG)

@@ -30,6 +30,11 @@ fn each_case_of_a_deletion_holds() {
     run_table("deletions");
 }
 
+#[test]
+fn each_case_of_a_way_back_holds() {
+    run_table("recovery");
+}
+
 fn run_table(group: &str) {
     let table = source(&format!("tests/data/{group}/cases.tsv")).text;
     for row in table.lines().skip(1) {

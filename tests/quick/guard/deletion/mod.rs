@@ -8,4 +8,5 @@ mod operators;
 mod policies;
 mod requests;
 mod snapshots;
+mod way_back;
 pub(crate) mod world;

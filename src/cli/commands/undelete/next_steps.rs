@@ -1,0 +1,190 @@
+//! The last lines of `undelete`: what is left to do until clients work again.
+
+use super::plan::{Plan, Starter, went_with_it};
+use super::{Session, Source};
+use crate::base::gitops::Deployer;
+use crate::base::object::Object;
+use crate::base::shell::shell_quote;
+use crate::cluster::k8s::dynamic::{Consistency, kind_ref};
+use crate::model::assessment::{Start, split_ordinal};
+use crate::model::inventory::{EngineFacts, Need};
+use crate::operators::{DatabaseOperator, Undelete};
+use crate::run::supervise::stop::kubectl_name;
+
+impl Session<'_> {
+    pub(super) async fn next_steps(&self, plan: &Plan<'_>) -> String {
+        let record = plan.record;
+        let name = format!("{}/{}", record.namespace, record.database);
+        let mut steps = Vec::new();
+        let heading = if matches!(plan.starter, Starter::Firebreak | Starter::Nobody) {
+            steps.extend(self.client_steps(plan).await);
+            if let Some(resource) = plan.resource().filter(|_| plan.source == Source::Backup) {
+                steps.extend(
+                    Undelete::of_resource(resource).map(|own| (own.after_restore)(resource)),
+                );
+            }
+            format!("{} is back.", record.reference())
+        } else {
+            if !plan.missing.is_empty() {
+                let names: Vec<String> = plan.missing.iter().map(Need::to_string).collect();
+                let unless = if matches!(plan.starter, Starter::Sync(_)) {
+                    ", unless Git has them"
+                } else {
+                    ""
+                };
+                steps.push(format!(
+                    "Create {} with the old contents{unless}.\n{}",
+                    names.join(", "),
+                    self.how_to_supply(plan).join("\n")
+                ));
+            }
+            steps.extend(self.start_steps(plan));
+            format!("The volumes of {name} are ready for it, and it does not run yet.")
+        };
+        steps.extend(self.deployment_step(plan));
+        for removed in record.removed.iter().filter(|own| !went_with_it(own, record)) {
+            if let Some(object) = removed.object() {
+                steps.push(format!(
+                    "If you need {}, apply it again. It was deleted earlier, at {:.0}.",
+                    object.reference(),
+                    removed.time.0
+                ));
+            }
+        }
+        steps.push(format!(
+            "Check your data, and that `firebreak backups {name}` shows a new backup."
+        ));
+        if plan.spare > 0 {
+            steps.push(format!("Once you are sure, `firebreak backups --volumes {name}` says how to free its other volumes."));
+        }
+        let numbered = steps
+            .iter()
+            .zip(1..)
+            .map(|(step, number)| format!("{number}. {}", step.replace('\n', "\n   ")));
+        format!("\n{heading} Left to do:\n{}", numbered.collect::<Vec<_>>().join("\n"))
+    }
+
+    /// A pod reads the variables from a Secret only when it starts.
+    async fn client_steps(&self, plan: &Plan<'_>) -> Option<String> {
+        if plan.new_logins.is_empty() {
+            return None;
+        }
+        let names: Vec<String> = plan.new_logins.iter().map(Need::to_string).collect();
+        let mut lines = vec![format!(
+            "Restart the clients that read {}, and give the new password to those that have a copy of the old one.",
+            names.join(" or ")
+        )];
+        let reads_login = |workload: &Object| {
+            let mut needs = Need::all_of(workload).into_iter();
+            needs.any(|need| {
+                need.kind == "Secret" && plan.new_logins.iter().any(|login| login.name == need.name)
+            })
+        };
+        for kind in ["DaemonSet", "Deployment", "StatefulSet"] {
+            // The first line is enough for a user who may not list them.
+            let listed = self
+                .client
+                .list(
+                    &kind_ref("apps", "v1", kind, &plan.record.namespace),
+                    "",
+                    Consistency::Latest,
+                )
+                .await;
+            for workload in
+                listed.iter().flatten().filter(|own| own.controller().is_none() && reads_login(own))
+            {
+                lines.push(
+                    self.kubectl(&format!(
+                        "rollout restart {}",
+                        kubectl_name(workload.reference())
+                    )),
+                );
+            }
+        }
+        Some(lines.join("\n"))
+    }
+
+    /// Says how to keep a member that is behind, or empty, from leading.
+    fn start_steps(&self, plan: &Plan<'_>) -> Vec<String> {
+        let record = plan.record;
+        let resource = record.resource();
+        let spec = resource.as_ref().map(|own| own.value()["spec"].clone()).unwrap_or_default();
+        let step = match DatabaseOperator::of_kind(&record.kind) {
+            Some(operator) => (operator.data.restart.step)(&spec),
+            None if plan.has_rule => None,
+            None => EngineFacts(&record.engine).start_step(),
+        };
+        let mut steps = Vec::new();
+        match (&plan.start, step) {
+            (Start::AllAfter(primary), Some(step)) => {
+                let ordinal = split_ordinal(primary).map_or(0, |(_, ordinal)| ordinal);
+                steps.push(step.replace("{ordinal}", &ordinal.to_string()));
+            }
+            (_, Some(step)) => steps.push(step.to_owned()),
+            (Start::Alone(_), None) => steps.push(
+                "Delete any ConfigMaps or Endpoints in which the old members have stored their state. Plan to start with one member, and to add the others once that is the primary.".to_owned(),
+            ),
+            (_, None) => {}
+        }
+        if plan.start == Start::ByHand {
+            let cause = if plan.has_rule {
+                "Some members will start empty".to_owned()
+            } else {
+                let system =
+                    DatabaseOperator::of_kind(&record.kind).map_or(&*record.engine, |own| own.name);
+                format!("firebreak has no rule for which member of {system} starts first")
+            };
+            let primary = record
+                .primary
+                .as_ref()
+                .map(|name| format!(", which was {name}"))
+                .unwrap_or_default();
+            let mut step = format!(
+                "{cause}. Make sure that the one with the newest data leads{primary}, because the others take its data."
+            );
+            if !plan.has_rule {
+                let member = record
+                    .primary
+                    .as_deref()
+                    .map_or("MEMBER".to_owned(), |name| shell_quote(name).to_string());
+                step += &format!(
+                    " To start from that one alone:\n{}",
+                    self.command(&record.uid, &format!(" --primary {member}"))
+                );
+            }
+            steps.push(step);
+        }
+        steps
+    }
+
+    /// Says how to give it back to whatever deploys it.
+    fn deployment_step(&self, plan: &Plan<'_>) -> Option<String> {
+        let record = plan.record;
+        let resource = record.resource();
+        if let Some(deployer) = resource.as_ref().and_then(Deployer::of) {
+            let [_, resume] = deployer.pause_and_resume();
+            return Some(format!(
+                "Make sure that it is in Git again. If you have paused {deployer}, then resume it:\n{}",
+                self.kubectl(&resume)
+            ));
+        }
+        match &plan.starter {
+            Starter::Helm(release) => {
+                let chart = resource.as_ref().and_then(|own| own.label("helm.sh/chart")).unwrap_or("that it had");
+                Some(format!(
+                    "Install the release again, with the chart {chart} and its old values:\n  helm upgrade --install {} CHART --namespace {} --values VALUES",
+                    shell_quote(release),
+                    record.namespace
+                ))
+            }
+            Starter::User => {
+                let owner = record.operated_by.clone().unwrap_or_else(|| format!("{} {}", record.kind, record.name));
+                Some(format!("Apply the manifest of {owner}, with the same names and sizes."))
+            }
+            Starter::Firebreak if resource.is_some_and(|own| own.annotation(super::plan::HELM_RELEASE).is_some()) => Some(
+                "Install its Helm release again with `helm upgrade --install`, which adopts it. Helm 4 needs `--force-conflicts` for that.".to_owned(),
+            ),
+            Starter::Firebreak | Starter::Sync(_) | Starter::Nobody => None,
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! Finds another database in the place of the deleted one, and says how to move it aside. firebreak never changes it.
+
+use std::collections::BTreeSet;
+
+use anyhow::{anyhow, bail};
+
+use super::remains::{Remaining, Remains};
+use super::steps::is_ready;
+use super::wait::is_going;
+use super::{Session, Stop};
+use crate::api::history::database_record::{DatabaseRecord, objects};
+use crate::base::gitops::{Deployer, FIELD_MANAGER};
+use crate::base::object::Object;
+use crate::base::shell::shell_quote;
+use crate::cluster::k8s::database_records::claim_ref;
+use crate::cluster::k8s::dynamic::Consistency;
+use crate::guard::deletion::confirmation::CONFIRM;
+use crate::model::inventory::UNDELETED_FROM;
+use crate::operators::StartRule;
+use crate::run::restore::fields::items;
+use crate::run::supervise::stop::kubectl_name;
+
+/// What has the name of the deleted database, if that is no obstacle.
+pub(super) enum Successor<'r> {
+    /// Nothing, or what an earlier run has created.
+    None,
+    /// Someone has created it on some of its old volumes, and it cannot start without these.
+    Unfinished(Vec<&'r Remaining<'r>>),
+}
+
+fn volume_name(claim: &Object) -> Option<&str> {
+    claim.value()["spec"]["volumeName"].as_str()
+}
+
+fn is_owned_by(claim: &Object, owner: Option<&Object>) -> bool {
+    let mut owners = items(&claim.value()["metadata"]["ownerReferences"]);
+    owner.is_some_and(|owner| owners.any(|own| own["uid"].as_str() == owner.uid()))
+}
+
+/// Returns the volumes without which a database that runs on some of its old ones cannot start. Returns `None` if it
+/// has none of them.
+fn unbound_volumes<'r>(remains: &'r Remains<'r>) -> Option<Vec<&'r Remaining<'r>>> {
+    let of_members = || remains.volumes.iter().filter(|own| !own.recorded.member.is_empty());
+    let in_use: BTreeSet<&str> =
+        of_members().filter(|own| own.is_claimed).map(|own| own.recorded.member.as_str()).collect();
+    if in_use.is_empty() {
+        return None;
+    }
+    let is_moved = of_members().any(|own| own.is_claimed && own.holder() != own.recorded.claim);
+    let others_copy = match remains.rule() {
+        Some(StartRule::Together | StartRule::TogetherAfterFirst | StartRule::NamedPrimary) => {
+            is_moved
+        }
+        Some(StartRule::PrimaryAlone | StartRule::PrimaryFirst) => true,
+        None => in_use.len() == 1,
+    };
+    let needed =
+        of_members().filter(|own| !others_copy || in_use.contains(own.recorded.member.as_str()));
+    Some(needed.filter(|own| !own.is_claimed).collect())
+}
+
+impl Session<'_> {
+    /// Stops if another database has the name or the claims of the deleted one.
+    pub(super) async fn successor<'r>(
+        &self,
+        remains: &'r Remains<'r>,
+    ) -> anyhow::Result<Successor<'r>> {
+        let record = remains.record;
+        let present = self.get(&record.reference()).await?.filter(|own| !own.is_terminating());
+        if present.iter().any(|own| own.annotation(UNDELETED_FROM) == Some(&record.uid)) {
+            return Ok(Successor::None);
+        }
+        let new_claims = self.new_claims(record, present.as_ref()).await?;
+        if let Some((present, unbound)) = present.as_ref().zip(unbound_volumes(remains)) {
+            if unbound.is_empty() {
+                bail!(self.exists_again(present));
+            }
+            let has_new_volume = |own: &&Remaining<'_>| {
+                new_claims.iter().any(|claim| {
+                    claim.reference().name == own.recorded.claim && volume_name(claim).is_some()
+                })
+            };
+            if !unbound.iter().any(has_new_volume) {
+                return Ok(Successor::Unfinished(unbound));
+            }
+        }
+        if present.is_none() && new_claims.is_empty() {
+            return Ok(Successor::None);
+        }
+        let mut lines = vec!["Another database has its name or its claims now, and firebreak does not touch that one. Move it aside, and run this again.".to_owned()];
+        if let Some(deployer) = present.as_ref().and_then(Deployer::of) {
+            let [pause, _] = deployer.pause_and_resume();
+            lines.extend([
+                format!("Pause {deployer}, or it creates the database again:"),
+                self.kubectl(&pause),
+            ]);
+        }
+        lines.push(
+            "Keep its volumes, because clients may have written to it, and delete it:".to_owned(),
+        );
+        lines.extend(self.how_to_delete(record, present.as_ref(), &new_claims));
+        bail!(Stop(lines))
+    }
+
+    /// Returns the claims that have the names of the old ones, or belong to a successor, and have no old volume.
+    async fn new_claims(
+        &self,
+        record: &DatabaseRecord,
+        present: Option<&Object>,
+    ) -> anyhow::Result<Vec<Object>> {
+        let listed =
+            self.client.list(&claim_ref(&record.namespace, ""), "", Consistency::Latest).await;
+        let mut claims = listed.map_err(|error| anyhow!("failed to list claims: {error}"))?;
+        claims.retain(|claim| {
+            let has_old_name = record.volumes.iter().any(|own| own.claim == claim.reference().name);
+            let has_old_volume =
+                record.volumes.iter().any(|own| volume_name(claim) == Some(&own.volume));
+            (has_old_name || is_owned_by(claim, present))
+                && !has_old_volume
+                && !is_going(claim, record)
+        });
+        Ok(claims)
+    }
+
+    fn exists_again(&self, present: &Object) -> Stop {
+        let reference = present.reference();
+        if is_ready(present) {
+            return Stop(vec![format!(
+                "{reference} exists again on its old volumes, so there is nothing to do."
+            )]);
+        }
+        Stop(vec![
+            format!(
+                "{reference} exists again, and has its old volumes. If it does not become ready, these say why:"
+            ),
+            self.kubectl(&format!("describe {}", kubectl_name(reference))),
+            self.kubectl(&format!(
+                "get events --namespace {} --field-selector type=Warning",
+                reference.namespace
+            )),
+        ])
+    }
+
+    /// Returns the commands that delete a database and these claims, and keep their volumes.
+    pub(super) fn how_to_delete(
+        &self,
+        record: &DatabaseRecord,
+        present: Option<&Object>,
+        claims: &[Object],
+    ) -> Vec<String> {
+        let mut lines = Vec::new();
+        for volume in claims.iter().filter_map(volume_name) {
+            let retain = r#"'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"#;
+            lines.push(
+                self.kubectl(&format!("patch pv {} --type merge -p {retain}", shell_quote(volume))),
+            );
+        }
+        let mut deleted: Vec<Object> = present.into_iter().cloned().collect();
+        if present.is_some() {
+            let is_other_workload = |own: &Object| {
+                own.reference().group == "apps" && own.reference().name != record.name
+            };
+            deleted.extend(objects(&record.manifests).filter(is_other_workload));
+        }
+        deleted.extend(claims.iter().filter(|claim| !is_owned_by(claim, present)).cloned());
+        let confirmation = format!("{CONFIRM}={}", record.database);
+        for object in &deleted {
+            let name = kubectl_name(object.reference());
+            // An old confirmation may have lapsed, and writing the same one again does not renew it.
+            if object.annotation(CONFIRM).is_some() {
+                lines.push(self.kubectl(&format!("annotate {name} {CONFIRM}-")));
+            }
+            lines.push(self.kubectl(&format!(
+                "annotate --overwrite --field-manager={FIELD_MANAGER} {name} {}",
+                shell_quote(&confirmation)
+            )));
+            lines.push(self.kubectl(&format!("delete {name}")));
+        }
+        let primary =
+            self.args.primary.as_ref().map(|member| format!(" --primary {}", shell_quote(member)));
+        lines.extend(["Then:".to_owned(), self.command(&record.uid, &primary.unwrap_or_default())]);
+        lines
+    }
+}

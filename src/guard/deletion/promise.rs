@@ -1,0 +1,152 @@
+//! Says whether `undelete` would bring a database back, and otherwise what it would lack.
+
+use super::describe::name_list;
+use super::{DataLoss, Effect};
+use crate::base::shell::shell_quote;
+use crate::model::assessment::{Assessment, Start, WayBack};
+use crate::model::inventory::{Inventory, Keeping, Need};
+
+/// Removes what ties an object to one life, so that it can be created again and is not collected as garbage.
+const DETACH: &str = r#"kubectl patch --local -f - --type merge -p '{"metadata":{"ownerReferences":null,"uid":null}}' -o json"#;
+
+/// Returns the name of the file into which a user saves what a database needs besides its volumes.
+pub(crate) fn saved_file(namespace: &str, name: &str) -> String {
+    shell_quote(&format!("{namespace}.{name}.saved.json")).to_string()
+}
+
+fn list(needs: &[Need]) -> String {
+    let names: Vec<String> = needs.iter().map(Need::to_string).collect();
+    name_list(names.iter().map(String::as_str))
+}
+
+impl DataLoss<'_> {
+    fn undelete_command(&self) -> String {
+        format!("`firebreak undelete {}/{}`", self.group.namespace, self.group.name)
+    }
+
+    /// Returns the names of its PersistentVolumes that are being deleted, and that the request lets go.
+    fn terminating_volumes<'i>(&self, inventory: &'i Inventory) -> Vec<&'i str> {
+        let going = self.volumes.iter().filter(|volume| volume.keeping == Keeping::Terminating);
+        let bound =
+            going.filter_map(|volume| inventory.volume_of(&self.group.namespace, &volume.claim));
+        bound.map(|(name, _)| name.as_str()).collect()
+    }
+
+    /// Says why the volumes would not give every write back, even with all that goes besides.
+    fn doubt(&self, way: &WayBack, inventory: &Inventory) -> Option<String> {
+        if way.has_every_write() {
+            return None;
+        }
+        let terminating = self.terminating_volumes(inventory);
+        if !terminating.is_empty() {
+            return Some(format!(
+                "the PersistentVolume {} is already being deleted, and goes with its claim",
+                name_list(terminating)
+            ));
+        }
+        let database = Assessment::lasting(inventory, self.group)?;
+        if let Some(volume) = self.data.volumes.iter().find(|volume| database.lacks_node_of(volume))
+        {
+            return Some(format!(
+                "the volume of the claim {} is on a node that is gone",
+                volume.claim
+            ));
+        }
+        Some(match &way.start {
+            Start::Undecided(None) => "it is not known which member is the primary".to_owned(),
+            Start::Undecided(Some(primary)) => {
+                format!("the volumes of its primary, {primary}, are not kept")
+            }
+            Start::ByHand if self.is_kept_by_firebreak() || self.effect == Effect::Kept => {
+                "firebreak has no rule for which member must start first".to_owned()
+            }
+            Start::All
+            | Start::AllAfter(_)
+            | Start::Alone(_)
+            | Start::ByHand
+            | Start::Impossible => "not all of its volumes are kept".to_owned(),
+        })
+    }
+
+    /// Tells the sender of an admitted deletion what would bring the database back. Each warning has room for one fact.
+    pub(super) fn promise(&self, inventory: &Inventory) -> Vec<String> {
+        let Some(way) = &self.way_back else { return Vec::new() };
+        let command = self.undelete_command();
+        if let Some(key) = way.lost_key() {
+            return vec![format!(
+                "nobody can read the volumes of {} again, unless you have saved {key}",
+                self.group
+            )];
+        }
+        let mut warnings = Vec::new();
+        let missing = list(&way.missing);
+        if self.effect == Effect::Kept || self.effect == Effect::Backup {
+            if !missing.is_empty() {
+                warnings.push(format!(
+                    "to start {} again, you also need what goes with it: {missing}",
+                    self.group
+                ));
+            }
+            return warnings;
+        }
+        if way.is_promised() {
+            warnings.push(format!("its volumes are kept, so {command} brings it back"));
+        }
+        if let Some(doubt) = self.doubt(way, inventory) {
+            warnings.push(format!("{command} may not get every write back, because {doubt}"));
+        }
+        if !missing.is_empty() {
+            warnings.push(format!(
+                "besides its volumes, {command} also needs what goes with it: {missing}"
+            ));
+        }
+        warnings
+    }
+
+    /// Says, before a deletion is confirmed, what `undelete` would lack, and how to save that.
+    pub(super) fn what_to_save(&self, inventory: &Inventory) -> Vec<String> {
+        let Some(way) = &self.way_back else { return Vec::new() };
+        let command = self.undelete_command();
+        let mut lines = Vec::new();
+        if let Some(doubt) = self.doubt(way, inventory) {
+            lines.push(format!("{command} may not get every write back, because {doubt}"));
+        }
+        let volumes = self.terminating_volumes(inventory);
+        if !way.missing.is_empty() {
+            lines.push(format!(
+                "{command} also needs what goes with it: {}; save that first",
+                list(&way.missing)
+            ));
+        } else if !volumes.is_empty() {
+            lines.push("its disk stays, so save the PersistentVolume first, and create it again afterwards".to_owned());
+        } else if !way.new_logins.is_empty() {
+            lines.push(format!(
+                "after {command}, clients get a new password, unless you save {} first",
+                list(&way.new_logins)
+            ));
+        } else {
+            return lines;
+        }
+        lines.push(format!("  {}", self.save_command(way, &volumes)));
+        lines
+    }
+
+    /// The user runs it, because firebreak reads no Secret.
+    fn save_command(&self, way: &WayBack, volumes: &[&str]) -> String {
+        let namespace = &self.group.namespace;
+        let needs = || way.missing.iter().chain(&way.new_logins);
+        let mut names: Vec<String> =
+            needs().map(|need| format!("{}/{}", need.kind.to_lowercase(), need.name)).collect();
+        names.extend(volumes.iter().map(|name| format!("pv/{name}")));
+        names.sort();
+        names.dedup();
+        let names: Vec<String> = names.iter().map(|name| shell_quote(name).to_string()).collect();
+        let get = |objects: &str| format!("kubectl get --namespace {namespace} {objects} -o json");
+        let mut read = get(&names.join(" "));
+        // An account is of no use without its permissions.
+        if needs().any(|need| need.kind == "ServiceAccount") {
+            read = format!("({read}; {})", get("roles,rolebindings"));
+        }
+        format!("(umask 077; {read} | {DETACH} >{})", saved_file(namespace, &self.group.name))
+    }
+}

@@ -1,0 +1,28 @@
+//! Starts a PerconaXtraDBCluster on its old volumes.
+
+use crate::base::object::Object;
+use crate::model::inventory::{Need, Purpose, has_finalizer};
+use crate::operators::{Restart, StartRule};
+
+pub(super) const RESTART: Restart = Restart {
+    rule: |_| Some(StartRule::TogetherAfterFirst),
+    step: |_| {
+        Some(
+            "Leave `spec.pxc.autoRecovery` on, so that the operator starts from the member with the newest data.",
+        )
+    },
+    secrets,
+    password_reset: Some(
+        "put an `ALTER USER` statement for each user of the new Secret into the key init.sql of a Secret {name}-mysql-init, which each member runs when it starts",
+    ),
+};
+
+/// Finalizers that delete the claims, and with them the Secret of the users.
+pub(super) const DELETE_CLAIMS: &[&str] = &["percona.com/delete-pxc-pvc", "delete-pxc-pvc"];
+
+fn secrets(resource: &Object) -> Vec<Need> {
+    let default = format!("{}-secrets", resource.reference().name);
+    let name = resource.value()["spec"]["secretsName"].as_str().unwrap_or(&default);
+    let is_deleted = DELETE_CLAIMS.iter().any(|finalizer| has_finalizer(resource, finalizer));
+    vec![Need::secret(name, Purpose::Passwords, is_deleted)]
+}

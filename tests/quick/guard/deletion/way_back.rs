@@ -1,0 +1,119 @@
+//! What a verdict says of the way back, and the guard on the update that frees a kept volume.
+
+use serde_json::{Value, json};
+
+use super::world::{CONFIRM, World, annotated, assert_allowed, assert_denied, by, merged, request};
+
+const VOLUME: &str = "PersistentVolume";
+
+fn kept(world: World) -> World {
+    let kept = json!({"metadata": {"annotations": {"firebreak.dev/first-reclaim-policy": "Delete"}},
+        "spec": {"persistentVolumeReclaimPolicy": "Retain"}});
+    world.with(VOLUME, "pv-", &kept).with_rule(&json!({"require": "Confirmation"}))
+}
+
+fn plain(engine: &str, replicas: usize) -> World {
+    kept(World::new([]).with_stateful_set(
+        "db",
+        replicas,
+        &json!({"app.kubernetes.io/name": engine}),
+        None,
+    ))
+}
+
+/// Returns the warnings of the confirmed deletion of the namespace.
+fn promise(world: &World) -> String {
+    let confirmed = json!({"metadata": {"annotations": {CONFIRM: "db,orders"}}});
+    let verdict = world.clone().with("Namespace", "shop", &confirmed).delete("Namespace", "shop");
+    assert_allowed(&verdict);
+    verdict.warnings.join("\n")
+}
+
+#[test]
+fn denial_names_what_goes_with_the_namespace_and_the_command_that_saves_it() {
+    let variable = json!({"name": "PASSWORD", "valueFrom": {"secretKeyRef": {"name": "login", "key": "root"}}});
+    let pod = json!({"containers": [{"name": "main", "image": "main", "env": [variable]}],
+        "volumes": [{"name": "settings", "configMap": {"name": "settings"}}, {"name": "tls", "secret": {"secretName": "tls", "optional": true}}]});
+    assert!(promise(&plain("mysql", 1)).contains("brings it back"));
+    let world =
+        plain("mysql", 1).with("StatefulSet", "db", &json!({"spec": {"template": {"spec": pod}}}));
+    assert_denied(
+        &world.delete("Namespace", "shop"),
+        "kubectl get --namespace shop configmap/settings secret/login -o json",
+    );
+    assert!(
+        promise(&world).ends_with("also needs what goes with it: ConfigMap settings, Secret login")
+    );
+    let of_chart = world.with(
+        "StatefulSet",
+        "db",
+        &json!({"metadata": {"labels": {"app.kubernetes.io/managed-by": "Helm"}}}),
+    );
+    assert!(promise(&of_chart).ends_with("goes with it: Secret login"));
+}
+
+#[test]
+fn nothing_is_promised_without_a_rule_for_the_first_member() {
+    assert!(promise(&plain("etcd", 3)).contains("brings it back"));
+    assert!(
+        promise(&plain("mariadb-galera", 3)).contains("no rule for which member must start first")
+    );
+}
+
+#[test]
+fn only_the_volumes_of_the_primary_matter_where_standbys_are_cloned() {
+    let unkept = json!({"spec": {"persistentVolumeReclaimPolicy": "Delete"}});
+    assert!(
+        promise(&kept(World::cnpg(2)).with(VOLUME, "pv-orders-2", &unkept))
+            .contains("brings it back")
+    );
+    let told = promise(&kept(World::cnpg(2)).with(VOLUME, "pv-orders-1", &unkept));
+    assert!(told.contains("the volumes of its primary, orders-1, are not kept"), "{told}");
+}
+
+#[test]
+fn volume_on_a_node_that_is_gone_gives_nothing_back() {
+    let node = |name: &str| json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
+    let on = |key: &str| {
+        json!({"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [
+        {"matchExpressions": [{"key": key, "operator": "In", "values": ["old"]}]}]}}}})
+    };
+    let local = plain("mysql", 1).with(VOLUME, "pv-", &on("kubernetes.io/hostname"));
+    assert!(promise(&local.clone().and(node("old"))).contains("brings it back"));
+    assert!(promise(&local.and(node("new"))).contains("on a node that is gone"));
+    // An autoscaler can add a node to the zone.
+    let zonal = plain("mysql", 1).with(VOLUME, "pv-", &on("topology.kubernetes.io/zone"));
+    assert!(promise(&zonal.and(node("new"))).contains("brings it back"));
+}
+
+fn freeing(volume: &Value) -> Value {
+    request(
+        "UPDATE",
+        volume,
+        &merged(volume.clone(), &json!({"spec": {"persistentVolumeReclaimPolicy": "Delete"}})),
+    )
+}
+
+#[test]
+fn freeing_a_kept_volume_needs_what_its_deletion_would() {
+    let world = plain("mysql", 1);
+    let bound = world.get(VOLUME, "pv-data-db-0");
+    assert_allowed(&world.judge(&freeing(&bound)));
+    let released = merged(bound, &json!({"status": {"phase": "Released"}}));
+    assert_denied(&world.judge(&freeing(&released)), "the loss is not confirmed");
+    let by_ann = json!({CONFIRM: "db", "firebreak.dev/deletion-confirmed-by": r#"["ann"]"#,
+        "firebreak.dev/deletion-confirmed-at": "2026-11-21T07:00:00Z"});
+    let confirmed = freeing(&annotated(released.clone(), &by_ann));
+    assert_allowed(&world.judge(&confirmed));
+    assert_denied(
+        &world.clone().with_rule(&json!({"maxConfirmationAge": "1h"})).judge(&confirmed),
+        "has lapsed",
+    );
+    let strict = world.clone().with_rule(&json!({"secondPerson": true}));
+    assert_denied(&strict.judge(&by("ann", confirmed.clone())), "two people must agree");
+    assert_allowed(&strict.judge(&by("ben", confirmed)));
+    let of_another_team = json!({"spec": {"protects": {"namespaces": ["billing"]}}});
+    assert_allowed(
+        &world.with("BlastRadiusPolicy", "keep", &of_another_team).judge(&freeing(&released)),
+    );
+}
