@@ -160,7 +160,10 @@ def test_interrupted_run_is_finished_after_a_sync(shop: Database, node: Node, sh
     half = Database(shop.cluster, node, "half", "db", has_wal=True)
     half.kubectl("exec", "db-1", "--", "psql", "--dbname=app", "-c", "CREATE TABLE writes AS SELECT 7 AS id")
     shell.delete_as_told(f"kubectl delete --namespace half {CLUSTERS}/db")
-    until("its first claim", lambda: "created PersistentVolumeClaim" in (kill_after_first_write(shop.cluster, "half/db") or ""))
+    until(
+        "its first claim",
+        lambda: "created PersistentVolumeClaim" in (kill_after_first_write(shop.cluster, "half/db") or ""),
+    )
     half.apply(half.resource)
 
     assert "to the claim db-1-wal" in shell.undelete_as_told("half/db")

@@ -782,7 +782,9 @@ webhooks:
   - expression: >-
       has(oldObject.metadata.annotations) && 'firebreak.dev/first-reclaim-policy' in
       oldObject.metadata.annotations && oldObject.spec.persistentVolumeReclaimPolicy ==
-      'Retain' && object.spec.persistentVolumeReclaimPolicy != 'Retain'
+      'Retain' && has(oldObject.spec.claimRef) &&
+      (object.spec.persistentVolumeReclaimPolicy != 'Retain' || !has(object.spec.claimRef) ||
+      !has(object.spec.claimRef.namespace) || object.spec.claimRef.namespace != oldObject.spec.claimRef.namespace)
     name: frees-a-kept-volume
   matchPolicy: Equivalent
   name: update.volume.firebreak.dev

@@ -202,7 +202,7 @@ pub(super) fn aftermath(request: &Request) -> Option<String> {
         let release = format!("{} --namespace {}", shell_quote(release), shell_quote(namespace));
         return Some(format!(
             "if this is `helm uninstall`, the release's other objects are already gone, its Secrets too, and it stays `uninstalling`\n\
-             to finish, confirm and uninstall again; to keep the database, recreate them with\n  \
+             to finish, which also deletes the last copy of those Secrets, confirm and uninstall again; to keep the database, recreate them with\n  \
              helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')"
         ));
     }

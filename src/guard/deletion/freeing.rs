@@ -1,4 +1,5 @@
-//! Judges the update that frees a kept volume. It deletes no object, but the driver then destroys the disk.
+//! Judges the updates that give up a kept volume. They delete no object, but the driver then destroys the disk, or any
+//! claim can take it.
 
 use jiff::Timestamp;
 
@@ -18,6 +19,16 @@ fn is_retained(volume: &Object) -> bool {
     volume.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain"
 }
 
+/// Whether firebreak keeps a volume whose claim is gone. It may be reserved for a new one.
+pub(super) fn is_kept_without_claim(volume: &Object) -> bool {
+    let phase = &volume.value()["status"]["phase"];
+    volume.is("", "PersistentVolume")
+        && volume.annotation(FIRST_POLICY).is_some()
+        && is_retained(volume)
+        && volume.value()["spec"]["claimRef"].is_object()
+        && (phase == "Released" || phase == "Available")
+}
+
 /// Returns `None` for any other request.
 pub(super) fn judge(
     request: &Request,
@@ -26,17 +37,17 @@ pub(super) fn judge(
     now: Timestamp,
 ) -> Option<Verdict> {
     let (old, new) = request.old_object.as_ref().zip(request.object.as_ref())?;
-    let is_freed = old.is("", "PersistentVolume")
-        && old.annotation(FIRST_POLICY).is_some()
-        && old.value()["status"]["phase"] == "Released"
-        && is_retained(old)
-        && !is_retained(new);
-    if !is_freed {
+    if !is_kept_without_claim(old) {
         return None;
     }
     let claim = &old.value()["spec"]["claimRef"];
     let namespace = claim["namespace"].as_str().unwrap_or_default();
     let claim = claim["name"].as_str().unwrap_or_default();
+    // `undelete` reserves it for another claim of the same namespace.
+    let is_given_away = new.value()["spec"]["claimRef"]["namespace"] != namespace;
+    if is_retained(new) && !is_given_away {
+        return None;
+    }
     let freeing = Freeing { request, old, new, claim, now };
     let mut violations = Vec::new();
     // The database is gone, so only its namespace can show that a policy was not for it.
@@ -51,8 +62,9 @@ pub(super) fn judge(
             });
         }
     }
+    let effect = if is_retained(new) { "lets another claim overwrite" } else { "destroys" };
     let headline = format!(
-        "it destroys the data of the deleted claim {namespace}/{claim} for good, which may be the only copy; `firebreak backups --volumes` says whose data that is"
+        "it {effect} the data of the deleted claim {namespace}/{claim}; `firebreak backups --volumes` says whether that is the only copy"
     );
     let verdict = Verdict {
         headline: vec![ImpactSummary::from(headline.as_str())],
@@ -73,7 +85,7 @@ impl Freeing<'_> {
     fn violation(&self, rule: &DeletionsSpec) -> Option<Violation> {
         let confirmation = Confirmation::of_volume(self.new);
         let value = self.new.annotation(CONFIRM).unwrap_or(self.claim);
-        let annotation = shell_quote(&format!("{CONFIRM}={value}")).to_string();
+        let annotation = shell_quote(&format!("{CONFIRM}={value}"));
         let confirm = if rule.second_person {
             format!(
                 "if the data may be lost, two people must agree: the sender of the request counts as one, and each other runs\n  {}",

@@ -11,7 +11,7 @@ const DETACH: &str = r#"kubectl patch --local -f - --type merge -p '{"metadata":
 
 /// Returns the name of the file into which a user saves what a database needs besides its volumes.
 pub(crate) fn saved_file(namespace: &str, name: &str) -> String {
-    shell_quote(&format!("{namespace}.{name}.saved.json")).to_string()
+    shell_quote(&format!("{namespace}.{name}.saved.json"))
 }
 
 fn list(needs: &[Need]) -> String {
@@ -140,7 +140,7 @@ impl DataLoss<'_> {
         names.extend(volumes.iter().map(|name| format!("pv/{name}")));
         names.sort();
         names.dedup();
-        let names: Vec<String> = names.iter().map(|name| shell_quote(name).to_string()).collect();
+        let names: Vec<String> = names.iter().map(String::as_str).map(shell_quote).collect();
         let get = |objects: &str| format!("kubectl get --namespace {namespace} {objects} -o json");
         let mut read = get(&names.join(" "));
         // An account is of no use without its permissions.

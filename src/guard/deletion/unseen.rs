@@ -2,11 +2,12 @@
 
 use super::advice::annotate;
 use super::confirmation::CONFIRM;
+use super::freeing::is_kept_without_claim;
 use super::subject;
 use crate::base::request::{Operation, Request};
 use crate::guard::judge::{self, Verdict};
 use crate::guard::policy::{PolicySet, ReasonCode, Violation};
-use crate::model::inventory::{CLAIM, FIRST_POLICY, Inventory};
+use crate::model::inventory::{CLAIM, Inventory};
 
 /// Asks for a confirmation, whatever database it names.
 pub(super) fn judge(
@@ -18,12 +19,10 @@ pub(super) fn judge(
         .old_object
         .as_ref()
         .filter(|old| request.operation == Operation::Delete && !old.is_terminating())?;
-    let is_released =
-        old.is("", "PersistentVolume") && old.value()["status"]["phase"] == "Released";
-    let is_kept = old.annotation(FIRST_POLICY).is_some()
-        && old.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain";
-    let message = if is_released {
-        is_kept.then_some("it has the data of a deleted claim, and its disk would be left without a name; `firebreak backups --volumes` says whose data that is")?.to_owned()
+    let message = if is_kept_without_claim(old) {
+        "it has the data of a deleted claim, and its disk would be left without a name; `firebreak backups --volumes` says whose data that is".to_owned()
+    } else if old.is("", "PersistentVolume") && old.value()["status"]["phase"] == "Released" {
+        return None;
     } else {
         let cause = inventory
             .unavailable()

@@ -7,7 +7,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
+use crate::api::history::database_record::DatabaseRecord;
 use crate::api::profile::ProfileStartRule;
+use crate::base::object::Object;
 use crate::model::inventory::{EngineFacts, Need, Purpose, shipped_profiles};
 use crate::operators::{DatabaseOperator, StartRule};
 
@@ -80,7 +82,43 @@ pub(crate) fn whole_members<'m>(
     members
 }
 
-impl Layout<'_> {
+impl<'l> Layout<'l> {
+    /// Takes the resource in the record, if it has one.
+    pub(crate) fn of_record(record: &'l DatabaseRecord, resource: Option<&'l Object>) -> Self {
+        // The record of a request may lack the API version.
+        let operator = DatabaseOperator::of_kind(&record.kind).filter(|operator| {
+            record.api_version.is_empty() || operator.group == record.reference().group
+        });
+        let spec = resource.map_or(&Value::Null, |own| &own.value()["spec"]);
+        Self {
+            engine: &record.engine,
+            kind: &record.kind,
+            operator: operator.map(|operator| (operator, spec)),
+            is_operated: record.operated_by.is_some(),
+            profile_rule: record.start_rule,
+            primary: record.primary.as_deref(),
+        }
+    }
+
+    /// Whether the members that run are known to have all that any other member had.
+    pub(crate) fn members_are_copies(self, members: &BTreeMap<&str, bool>) -> bool {
+        let engine = EngineFacts(self.engine);
+        match self.start_rule(members) {
+            None => false,
+            // A primary that the manifests appoint would go on with an empty volume.
+            Some(StartRule::Together) if self.operator.is_none() => {
+                members.len() > 1 && !engine.is_sharded() && !engine.has_fixed_primary()
+            }
+            Some(
+                StartRule::Together
+                | StartRule::TogetherAfterFirst
+                | StartRule::NamedPrimary
+                | StartRule::PrimaryAlone
+                | StartRule::PrimaryFirst,
+            ) => true,
+        }
+    }
+
     pub(crate) fn start_rule(self, members: &BTreeMap<&str, bool>) -> Option<StartRule> {
         if let Some((operator, spec)) = self.operator {
             return (operator.data.restart.rule)(spec);

@@ -65,6 +65,10 @@ pub(crate) fn manifest(object: &Object, left_out: &mut Vec<String>) -> Value {
 
 fn is_secret_name(name: &str) -> bool {
     let name = name.to_lowercase();
+    // It only switches a check off.
+    if name.contains("allow_empty") {
+        return false;
+    }
     SECRET_NAMES.iter().any(|end| name.ends_with(end))
         || name.contains("password")
             && !["_file", "_encryption"].iter().any(|end| name.ends_with(end))

@@ -162,11 +162,13 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
     configuration(NAME, &webhooks)
 }
 
-/// Gets only the update that frees a kept volume, so that no binding of a claim waits for firebreak.
+/// Gets only the updates that give up a kept volume, so that no binding of a claim waits for firebreak.
 fn volume_webhook(support: MatchConditionSupport) -> Value {
     let frees = format!(
         "has(oldObject.metadata.annotations) && '{FIRST_POLICY}' in oldObject.metadata.annotations && \
-        oldObject.spec.persistentVolumeReclaimPolicy == 'Retain' && object.spec.persistentVolumeReclaimPolicy != 'Retain'"
+        oldObject.spec.persistentVolumeReclaimPolicy == 'Retain' && has(oldObject.spec.claimRef) && \
+        (object.spec.persistentVolumeReclaimPolicy != 'Retain' || !has(object.spec.claimRef) || \
+        !has(object.spec.claimRef.namespace) || object.spec.claimRef.namespace != oldObject.spec.claimRef.namespace)"
     );
     let rules = rules(&["UPDATE"], &[&[("", "persistentvolumes")]]);
     with_conditions(

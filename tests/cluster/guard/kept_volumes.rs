@@ -64,6 +64,10 @@ pub(crate) fn database_comes_back_on_volumes_that_firebreak_can_only_retain(clus
         }
         assert_eq!(reclaim_policy(cluster, "shop-uploads"), "Delete");
         check_token(&fixture);
+        // A volume that is only reserved is guarded as one of a deleted database is.
+        until("the volume is bound", || {
+            ensure(volume(cluster, "shop-orders-2")["status"]["phase"] == "Bound", "it is not")
+        });
         let reset =
             r#"patch pv/shop-orders-2 --patch={"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#;
         assert_eq!(fixture.send("ann", "shop", reset).code, Some(0));
@@ -183,6 +187,12 @@ fn check_only_copy(fixture: &Fixture<'_>) {
     assert!(
         denial.contains("destroys the data of the deleted claim votes/data-etcd-0"),
         "{denial}"
+    );
+    fixture.expect(
+        "ann",
+        "votes",
+        r#"patch pv/votes-data-etcd-0 --patch={"spec":{"claimRef":null}}"#,
+        false,
     );
 }
 

@@ -163,7 +163,9 @@ def test_first_member_of_patroni_from_a_sync_gets_the_newest_volume(node: Node, 
         shell.follow(output, "create -f")
         node.kubectl("apply", "--namespace=patroni", f"--filename={HERE}/common.yaml")
         stateful_set["spec"]["replicas"] = 1
-        assert "Warning" not in shell.run(f"kubectl apply --namespace patroni -f - <<'END'\n{json.dumps(stateful_set)}\nEND")
+        assert "Warning" not in shell.run(
+            f"kubectl apply --namespace patroni -f - <<'END'\n{json.dumps(stateful_set)}\nEND"
+        )
         shell.run("kubectl rollout status statefulset/db --namespace patroni --timeout=3m")
         shell.run("kubectl scale statefulset/db --namespace patroni --replicas=3")
         check_patroni(node, shell, acknowledged)
@@ -228,7 +230,7 @@ def test_mysql_goes_back_to_helm_with_its_password(node: Node, shell: Shell, tmp
         assert "ALTER USER" in output
         assert not node.kubectl("get", "statefulsets", "--namespace=mysql", "--output=name")
         shell.follow(output, "kubectl")
-        [install] = (line.strip() for line in output.splitlines() if line.strip().startswith("helm "))
+        [install] = (line.strip() for line in output.splitlines() if line.strip().startswith("helm upgrade"))
         assert "Warning" not in shell.run(install.replace("CHART", "./chart").replace("VALUES", "values.yaml"))
         wait_for_all_members(shell, MYSQL)
         assert password() == old_password

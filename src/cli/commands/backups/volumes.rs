@@ -21,7 +21,7 @@ use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, NAMESPACE_LABEL, page, volume_ref};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
-use crate::model::assessment::split_ordinal;
+use crate::model::assessment::{Layout, split_ordinal, whole_members};
 use crate::model::inventory::FIRST_POLICY;
 use crate::run::restore::portable::disk_of;
 
@@ -52,7 +52,7 @@ pub(super) struct KeptVolume<'v> {
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub(super) enum Role {
     InUse,
-    /// Its database runs on other volumes, which continue its data.
+    /// Its database replicates, and runs on other volumes that continue its data.
     Spare,
     /// Nothing shows that its data is anywhere else.
     OnlyCopy,
@@ -82,6 +82,12 @@ fn are_alike(one: &str, other: &str) -> bool {
     without_ordinal(one).is_some() && without_ordinal(one) == without_ordinal(other)
 }
 
+fn replicates(record: &DatabaseRecord) -> bool {
+    let of_members = record.volumes.iter().filter(|volume| !volume.member.is_empty());
+    let members = whole_members(of_members.map(|volume| (volume.member.as_str(), true)));
+    Layout::of_record(record, record.resource().as_ref()).members_are_copies(&members)
+}
+
 /// Finds the database of each volume, and whether that has its data elsewhere.
 fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
     let has_volume =
@@ -101,16 +107,16 @@ fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
         let deleted = own.iter().find(|record| record.gone_at.is_some() && !record.restored);
         volume.needed_by =
             deleted.map(|record| format!("{}/{}", record.namespace, record.database));
-        // The volumes of an empty successor are younger than the release of this one.
         let successor = in_use.iter().find(|(live, claim, created)| {
-            let is_same = match own.first() {
-                Some(record) => record.database == live.database,
-                None => are_alike(claim, volume.claim),
-            };
-            live.namespace == volume.namespace
-                && is_same
+            // A database that was restored from a backup has none of the old volumes, and lacks their last writes.
+            let continues =
+                |old: &&DatabaseRecord| old.volumes.iter().any(|one| has_volume(live, &one.volume));
+            // No record has the volume of a member that was replaced while the others ran.
+            let has_replaced = live.namespace == volume.namespace
+                && are_alike(claim, volume.claim)
                 && created.is_some()
-                && *created <= volume.since
+                && *created <= volume.since;
+            if own.is_empty() { has_replaced } else { own.iter().any(continues) }
         });
         if let Some(record) = own.first().or(successor.map(|(live, ..)| live)) {
             volume.database.clone_from(&record.database);
@@ -118,7 +124,10 @@ fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
         let is_needed = own.iter().any(|record| !record.restored);
         if volume.phase == "Bound" {
             volume.role = Role::InUse;
-        } else if volume.phase == "Released" && !is_needed && successor.is_some() {
+        } else if volume.phase == "Released"
+            && !is_needed
+            && successor.is_some_and(|(live, ..)| replicates(live))
+        {
             volume.role = Role::Spare;
         }
     }
@@ -235,5 +244,80 @@ impl BackupsArgs {
             ));
         }
         reset.len()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::api::common::values::Rfc3339Time;
+    use crate::api::history::database_record::RecordedVolume;
+
+    /// Returns the record of a StatefulSet `db` whose members have these volumes.
+    fn record(engine: &str, volumes: &[&str]) -> DatabaseRecord {
+        let volume = |(ordinal, name): (usize, &&str)| RecordedVolume {
+            volume: (*name).to_owned(),
+            member: format!("db-{ordinal}"),
+            ..RecordedVolume::default()
+        };
+        DatabaseRecord {
+            api_version: "apps/v1".to_owned(),
+            kind: "StatefulSet".to_owned(),
+            namespace: "shop".to_owned(),
+            database: "db".to_owned(),
+            engine: engine.to_owned(),
+            volumes: volumes.iter().enumerate().map(volume).collect(),
+            ..DatabaseRecord::default()
+        }
+    }
+
+    /// Whether the released volume `old` is spare, while `first` and `second` are in use.
+    fn is_spare(records: &[DatabaseRecord]) -> bool {
+        let volume = |name, claim, phase| KeptVolume {
+            name,
+            namespace: "shop",
+            claim,
+            size: "1Gi",
+            phase,
+            since: Some(Timestamp::MAX),
+            first_policy: "Delete",
+            shares_disk_with: None,
+            needed_by: None,
+            command: None,
+            database: String::new(),
+            role: Role::OnlyCopy,
+            created: Some(Timestamp::MIN),
+        };
+        let mut volumes = [
+            volume("old", "data-db-1", "Released"),
+            volume("first", "data-db-0", "Bound"),
+            volume("second", "data-db-1", "Bound"),
+        ];
+        classify(&mut volumes, records);
+        volumes[0].role == Role::Spare
+    }
+
+    #[test]
+    fn volume_of_a_replaced_member_is_spare_only_if_the_others_have_its_data() {
+        assert!(is_spare(&[record("etcd", &["first", "second"])]));
+        for engine in ["cassandra", "mariadb"] {
+            assert!(!is_spare(&[record(engine, &["first", "second"])]), "{engine}");
+        }
+        assert!(!is_spare(&[]));
+    }
+
+    #[test]
+    fn volume_of_a_deleted_database_is_spare_only_once_that_runs_on_another_of_its_volumes() {
+        let with_deleted = |volumes: &[&str], restored| {
+            let deleted = DatabaseRecord {
+                gone_at: Some(Rfc3339Time(Timestamp::MAX)),
+                restored,
+                ..record("etcd", volumes)
+            };
+            is_spare(&[deleted, record("etcd", &["first", "second"])])
+        };
+        assert!(with_deleted(&["first", "old"], true));
+        assert!(!with_deleted(&["first", "old"], false));
+        assert!(!with_deleted(&["gone", "old"], true));
     }
 }

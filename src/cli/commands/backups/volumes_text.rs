@@ -126,13 +126,17 @@ impl Listing<'_> {
             }
             let mut patch = hand_back(volume.phase, volume.first_policy);
             // The user has asked for exactly this. A policy can still ask for a second person.
-            if volume.phase == "Released" {
+            if role != Role::InUse {
                 patch.push(json!({"op": "add", "path": annotation_path(CONFIRM), "value": volume.database}));
+            }
+            // Kubernetes reclaims a reserved volume only once its claim seems to have existed.
+            if volume.phase == "Available" {
+                patch.push(json!({"op": "add", "path": "/spec/claimRef/uid", "value": "freed"}));
             }
             by_patch
                 .entry(Value::from(patch).to_string())
                 .or_default()
-                .push(shell_quote(volume.name).to_string());
+                .push(shell_quote(volume.name));
         }
         for (patch, names) in by_patch {
             lines.push(format!(

@@ -13,6 +13,7 @@ use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objec
 use crate::api::history::deletion::{DeletionRecord, DeletionRecords};
 use crate::base::calendar::format_age;
 use crate::base::object::Object;
+use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::database_records as records;
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, volume_ref};
 use crate::cluster::k8s::dynamic::Consistency;
@@ -46,13 +47,17 @@ impl Session<'_> {
             }
             resumed = resumed.filter(|_| !is_going);
         }
+        let restored = deleted.iter().filter(|record| record.restored);
+        let brought_back: Vec<String> =
+            restored.flat_map(|record| &record.volumes).map(|own| own.volume.clone()).collect();
         match self.args.uid.as_ref().or(resumed.as_ref()) {
             Some(uid) => deleted.retain(|record| record.uid == *uid),
             None if deleted.iter().all(|record| record.restored) => {}
             None => deleted.retain(|record| !record.restored),
         }
-        deleted.sort_by_key(|record| record.created_at.or(record.gone_at));
-        ensure!(deleted.len() < 2, self.choices(&deleted));
+        // A database that has lost all its claims has a record for each of its lives, which were created at one time.
+        deleted.sort_by_key(|record| (record.created_at.or(record.gone_at), record.gone_at));
+        ensure!(deleted.len() < 2, self.choices(&deleted, &brought_back));
         match deleted.pop() {
             Some(record) if record.manifests.is_empty() => self.with_released_volumes(record).await,
             Some(record) => Ok(record),
@@ -103,18 +108,29 @@ impl Session<'_> {
         Ok(all)
     }
 
-    fn choices(&self, deleted: &[DatabaseRecord]) -> Stop {
-        let mut lines = vec!["Several databases of this name were deleted. A later one may be an empty successor, so choose one:".to_owned()];
+    /// `brought_back` has the volumes of the databases that came back from an earlier deletion.
+    fn choices(&self, deleted: &[DatabaseRecord], brought_back: &[String]) -> Stop {
+        let mut lines = vec!["Several databases of this name were deleted. One may be an empty successor of another, so choose:".to_owned()];
         for (position, record) in deleted.iter().enumerate() {
             let lifetime = record
                 .created_at
                 .zip(record.gone_at)
                 .and_then(|(start, end)| age_of(start.0, end.0));
+            let has_older_data =
+                record.volumes.iter().any(|own| brought_back.contains(&own.volume));
             let facts = [
                 Some(if position == 0 { "The first" } else { "A later one" }.to_owned()),
                 record.created_at.map(|time| format!("created at {:.0}", time.0)),
                 record.gone_at.map(|time| format!("deleted at {:.0}", time.0)),
                 lifetime.map(|lifetime| format!("after {}", format_age(lifetime))),
+                (!record.volumes.is_empty()).then(|| {
+                    format!(
+                        "on the volumes {}",
+                        short_list(record.volumes.iter().map(|own| &own.volume))
+                    )
+                }),
+                has_older_data
+                    .then(|| "with the data of an earlier one that was brought back".to_owned()),
             ];
             lines.push(facts.into_iter().flatten().collect::<Vec<_>>().join(", ") + ":");
             lines.push(self.command(&record.uid, ""));

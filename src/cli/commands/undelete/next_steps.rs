@@ -11,6 +11,16 @@ use crate::model::inventory::{EngineFacts, Need};
 use crate::operators::{DatabaseOperator, Undelete};
 use crate::run::supervise::stop::kubectl_name;
 
+/// A release whose `helm uninstall` was denied cannot be installed or upgraded, but its history still has its Secrets.
+fn rollback_step(plan: &Plan<'_>) -> Option<String> {
+    let Starter::Helm(release) = &plan.starter else { return None };
+    let release = format!("{} --namespace {}", shell_quote(release), plan.record.namespace);
+    Some(format!(
+        "If `helm history {release}` still shows the release, roll it back in place of creating its Secrets and installing it:\n  \
+         helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')"
+    ))
+}
+
 impl Session<'_> {
     pub(super) async fn next_steps(&self, plan: &Plan<'_>) -> String {
         let record = plan.record;
@@ -25,6 +35,7 @@ impl Session<'_> {
             }
             format!("{} is back.", record.reference())
         } else {
+            steps.extend(rollback_step(plan));
             if !plan.missing.is_empty() {
                 let names: Vec<String> = plan.missing.iter().map(Need::to_string).collect();
                 let unless = if matches!(plan.starter, Starter::Sync(_)) {
@@ -51,9 +62,11 @@ impl Session<'_> {
                 ));
             }
         }
-        steps.push(format!(
-            "Check your data, and that `firebreak backups {name}` shows a new backup."
-        ));
+        steps.push(if record.backup.is_some() {
+            format!("Check your data, and that `firebreak backups {name}` shows a new backup.")
+        } else {
+            format!("Check your data. No backup of it is known, and `firebreak risks {name}` says how to get one.")
+        });
         if plan.spare > 0 {
             steps.push(format!("Once you are sure, `firebreak backups --volumes {name}` says how to free its other volumes."));
         }
@@ -122,9 +135,12 @@ impl Session<'_> {
             }
             (_, Some(step)) => steps.push(step.to_owned()),
             (Start::Alone(_), None) => steps.push(
-                "Delete any ConfigMaps or Endpoints in which the old members have stored their state. Plan to start with one member, and to add the others once that is the primary.".to_owned(),
+                "Set its replicas to 1 before it is created, and add the other members once the first is the primary.".to_owned(),
             ),
             (_, None) => {}
+        }
+        if plan.has_rule && step.is_none() && matches!(plan.start, Start::Alone(_)) {
+            steps.push("If the old members stored their state in ConfigMaps or Endpoints, as Patroni does, delete those that are left. They name the old primary.".to_owned());
         }
         if plan.start == Start::ByHand {
             let cause = if plan.has_rule {
@@ -132,7 +148,7 @@ impl Session<'_> {
             } else {
                 let system =
                     DatabaseOperator::of_kind(&record.kind).map_or(&*record.engine, |own| own.name);
-                format!("firebreak has no rule for which member of {system} starts first")
+                format!("firebreak has no rule for which member starts first with {system}")
             };
             let primary = record
                 .primary
@@ -143,14 +159,9 @@ impl Session<'_> {
                 "{cause}. Make sure that the one with the newest data leads{primary}, because the others take its data."
             );
             if !plan.has_rule {
-                let member = record
-                    .primary
-                    .as_deref()
-                    .map_or("MEMBER".to_owned(), |name| shell_quote(name).to_string());
-                step += &format!(
-                    " To start from that one alone:\n{}",
-                    self.command(&record.uid, &format!(" --primary {member}"))
-                );
+                let member = record.primary.as_deref().map_or("MEMBER".to_owned(), shell_quote);
+                step.push_str(" To start from that one alone:\n");
+                step.push_str(&self.command(&record.uid, &format!(" --primary {member}")));
             }
             steps.push(step);
         }
@@ -179,7 +190,7 @@ impl Session<'_> {
             }
             Starter::User => {
                 let owner = record.operated_by.clone().unwrap_or_else(|| format!("{} {}", record.kind, record.name));
-                Some(format!("Apply the manifest of {owner}, with the same names and sizes."))
+                Some(format!("Apply the manifest of {owner}, with the same names, and the same sizes of volumes."))
             }
             Starter::Firebreak if resource.is_some_and(|own| own.annotation(super::plan::HELM_RELEASE).is_some()) => Some(
                 "Install its Helm release again with `helm upgrade --install`, which adopts it. Helm 4 needs `--force-conflicts` for that.".to_owned(),

@@ -75,8 +75,14 @@ impl Session<'_> {
             && plan.missing.iter().any(may_be_passwords)
             && let Some(reset) = of_operator.or(EngineFacts(&record.engine).password_reset())
         {
+            // Helm refuses a Secret that it has not created.
+            let way = if matches!(plan.starter, Starter::Helm(_)) {
+                "create no Secret, and let the chart make new ones"
+            } else {
+                "go on with new ones"
+            };
             lines.push(format!(
-                "If the passwords are gone, go on with new ones. The volumes still have the old ones, so then {}.",
+                "If the passwords are gone, {way}. The volumes still have the old ones, so then {}.",
                 reset.replace("{name}", &record.name)
             ));
         }
@@ -150,7 +156,7 @@ impl Session<'_> {
         }
         let claims = self.claims_in_the_way(plan).await?;
         if !claims.is_empty() {
-            lines.push("The first member would lead, and its claim has older data. Keep the volumes, and delete these claims:".to_owned());
+            lines.push("The first member would lead, and its claim has another volume. Keep the volumes, and delete these claims:".to_owned());
             lines.extend(self.how_to_delete(record, None, &claims));
         }
         if lines.is_empty() {

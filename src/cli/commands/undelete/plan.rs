@@ -339,12 +339,15 @@ impl<'p> Plan<'p> {
             ),
         ];
         for Binding { own, claim } in &self.bindings {
-            let mut line =
-                format!("  bind the volume {} to the claim {claim}", own.recorded.volume);
-            if *claim != own.recorded.claim {
-                line += &format!(", so that the data of {} starts first", own.recorded.member);
-            }
-            lines.push(line);
+            let purpose = if *claim == own.recorded.claim {
+                String::new()
+            } else {
+                format!(", so that the data of {} starts first", own.recorded.member)
+            };
+            lines.push(format!(
+                "  bind the volume {} to the claim {claim}{purpose}",
+                own.recorded.volume
+            ));
         }
         lines.extend(self.objects.iter().map(|object| format!("  create {}", object.reference())));
         if let (Start::Alone(member), Starter::Firebreak) = (&self.start, &self.starter)
@@ -363,13 +366,16 @@ impl<'p> Plan<'p> {
         }
         match &self.starter {
             Starter::Helm(release) => {
-                lines.push(format!("  leave it to you to install the Helm release {release}"))
+                lines.push(format!("  leave it to you to install the Helm release {release}"));
             }
             Starter::Sync(deployer) => {
-                lines.push(format!("  leave it to its sync to create it ({deployer})"))
+                lines.push(format!("  leave it to its sync to create it ({deployer})"));
             }
             Starter::User => lines.push("  leave it to you to apply its manifest".to_owned()),
             Starter::Firebreak | Starter::Nobody => {}
+        }
+        if !self.has_rule && self.start == Start::ByHand {
+            lines.push("To start from one member alone instead, and leave the other volumes untouched, add --primary MEMBER.".to_owned());
         }
         for field in self.left_out {
             lines.push(format!("Not in the record, because it may be a credential: {field}"));

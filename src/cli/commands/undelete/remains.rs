@@ -2,8 +2,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
-
 use super::Session;
 use super::wait::is_going;
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
@@ -20,8 +18,8 @@ use crate::run::restore::portable::disk_of;
 pub(super) struct Remains<'r> {
     pub(super) record: &'r DatabaseRecord,
     pub(super) volumes: Vec<Remaining<'r>>,
-    /// The volumes that exist, on a node that does not.
-    pub(super) unreachable: Vec<&'r RecordedVolume>,
+    /// The volumes that exist and cannot be used, each with the cause.
+    pub(super) unusable: Vec<(&'r RecordedVolume, String)>,
     /// What it needs to start on its volumes, and does not have.
     pub(super) missing: BTreeSet<Need>,
 }
@@ -56,6 +54,20 @@ pub(super) fn as_first(name: &str, record: &DatabaseRecord) -> String {
     }
 }
 
+/// Returns the claim of another owner that has taken a volume.
+fn foreign_claim(
+    volume: &Object,
+    recorded: &RecordedVolume,
+    record: &DatabaseRecord,
+) -> Option<String> {
+    let holder = &volume.value()["spec"]["claimRef"];
+    let (namespace, name) = holder["namespace"].as_str().zip(holder["name"].as_str())?;
+    let claim = name.trim_start_matches(INSPECTION_PREFIX);
+    let is_own = namespace == record.namespace
+        && (claim == recorded.claim || claim == as_first(&recorded.claim, record));
+    (!is_own).then(|| format!("{namespace}/{name}"))
+}
+
 impl Remaining<'_> {
     /// Returns the name of the claim that it has, or had last.
     pub(super) fn holder(&self) -> &str {
@@ -73,45 +85,52 @@ impl Session<'_> {
             self.client.list(&named_ref("", "v1", "Node", "", ""), "", Consistency::Cached).await;
         let cluster = Inventory::from_objects(&nodes.unwrap_or_default(), Origin::Recorded);
         let mut volumes = Vec::new();
-        let mut unreachable = Vec::new();
+        let mut unusable = Vec::new();
         let mut needs = needs_of_record(record);
         for recorded in &record.volumes {
-            let Some(remaining) = self.remaining(recorded, record).await? else { continue };
+            let Some(volume) = self.get(&volume_ref(&recorded.volume)).await? else { continue };
+            if let Some(claim) = foreign_claim(&volume, recorded, record) {
+                unusable.push((
+                    recorded,
+                    format!("now belongs to the claim {claim}, which may have overwritten it"),
+                ));
+                continue;
+            }
+            let Some(remaining) = self.remaining(volume, recorded, record).await? else { continue };
             let facts = Volume::from_object(&remaining.volume);
             if cluster.lacks_node_of(&facts) {
-                unreachable.push(recorded);
+                let cause = "is unreachable: its `nodeAffinity` matches no node; bring that node back under its old name";
+                unusable.push((recorded, cause.to_owned()));
                 continue;
             }
             needs.extend(facts.secret.map(|name| Need::secret(name.as_str(), Purpose::Key, false)));
             volumes.push(remaining);
         }
-        Ok(Remains { record, volumes, unreachable, missing: self.missing(record, needs).await? })
+        Ok(Remains { record, volumes, unusable, missing: self.missing(record, needs).await? })
     }
 
-    /// Returns `None` if the volume is gone, is about to go, or has other data by now.
+    /// Returns `None` if the volume is about to go, or has another disk by now.
     async fn remaining<'r>(
         &self,
+        volume: Object,
         recorded: &'r RecordedVolume,
         record: &DatabaseRecord,
     ) -> anyhow::Result<Option<Remaining<'r>>> {
-        let Some(volume) = self.get(&volume_ref(&recorded.volume)).await? else { return Ok(None) };
         let spec = &volume.value()["spec"];
         let holder = &spec["claimRef"];
         let holder_name = holder["name"].as_str().unwrap_or(&recorded.claim);
         let claim_name = holder_name.trim_start_matches(INSPECTION_PREFIX);
-        let is_own_claim =
-            claim_name == recorded.claim || claim_name == as_first(&recorded.claim, record);
-        let is_taken =
-            !holder.is_null() && (holder["namespace"] != record.namespace || !is_own_claim);
         let has_other_disk = !recorded.disk.is_empty() && recorded.disk != disk_of(&volume);
-        if is_taken || has_other_disk || volume.is_terminating() {
+        if has_other_disk || volume.is_terminating() {
             return Ok(None);
         }
         let claim = self.get(&claim_ref(&record.namespace, claim_name)).await?;
         let claim = claim.filter(|own| {
             !is_going(own, record) && own.value()["spec"]["volumeName"] == recorded.volume
         });
-        if claim.is_none() && spec["persistentVolumeReclaimPolicy"] != "Retain" {
+        let is_reclaimed = spec["persistentVolumeReclaimPolicy"] != "Retain"
+            && volume.value()["status"]["phase"] != "Available";
+        if claim.is_none() && is_reclaimed {
             return Ok(None);
         }
         let is_inspected = holder_name != claim_name;
@@ -150,22 +169,7 @@ impl<'r> Remains<'r> {
     }
 
     pub(super) fn rule(&self) -> Option<StartRule> {
-        let record = self.record;
-        let resource = record.resource();
-        let spec = resource.as_ref().map_or(&Value::Null, |own| &own.value()["spec"]);
-        let layout = Layout {
-            engine: &record.engine,
-            kind: &record.kind,
-            operator: DatabaseOperator::of_kind(&record.kind)
-                .filter(|operator| {
-                    record.api_version.is_empty() || operator.group == record.reference().group
-                })
-                .map(|operator| (operator, spec)),
-            is_operated: record.operated_by.is_some(),
-            profile_rule: record.start_rule,
-            primary: record.primary.as_deref(),
-        };
-        layout.start_rule(&self.members())
+        Layout::of_record(self.record, self.record.resource().as_ref()).start_rule(&self.members())
     }
 
     /// Plans the way back from the volumes, starting from the member that the user or an earlier run has chosen.
@@ -202,11 +206,8 @@ impl<'r> Remains<'r> {
         }
         lines.push(format!("  backup:  {}", describe_backup(record)));
         for volume in record.volumes.iter().filter(|volume| !self.is_left(volume)) {
-            if self.unreachable.contains(&volume) {
-                lines.push(format!(
-                    "  the volume {} of {} is unreachable: its `nodeAffinity` matches no node",
-                    volume.volume, volume.claim
-                ));
+            if let Some((_, cause)) = self.unusable.iter().find(|(own, _)| *own == volume) {
+                lines.push(format!("  the volume {} of {} {cause}", volume.volume, volume.claim));
             } else if volume.retained && !volume.disk.is_empty() {
                 lines.push(format!(
                     "  {} was on the disk {}, which may still exist unless it was freed",
@@ -220,7 +221,8 @@ impl<'r> Remains<'r> {
     fn describe_volumes(&self) -> String {
         let count = self.volumes.len();
         if count == 0 {
-            return "none is left".to_owned();
+            return if self.unusable.is_empty() { "none is left" } else { "none can be used" }
+                .to_owned();
         }
         let gone: Vec<&String> = self
             .record

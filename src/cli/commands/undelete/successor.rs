@@ -68,6 +68,7 @@ impl Session<'_> {
         let record = remains.record;
         let present = self.get(&record.reference()).await?.filter(|own| !own.is_terminating());
         if present.iter().any(|own| own.annotation(UNDELETED_FROM) == Some(&record.uid)) {
+            self.say("An earlier run has created it again. This one only adds what is still missing of the plan.")?;
             return Ok(Successor::None);
         }
         let new_claims = self.new_claims(record, present.as_ref()).await?;
@@ -87,7 +88,12 @@ impl Session<'_> {
         if present.is_none() && new_claims.is_empty() {
             return Ok(Successor::None);
         }
-        let mut lines = vec!["Another database has its name or its claims now, and firebreak does not touch that one. Move it aside, and run this again.".to_owned()];
+        let heading = if new_claims.is_empty() && present.iter().any(is_ready) {
+            "A database of its name runs, but the claims of the old volumes are gone or being deleted. Delete it, and run this again."
+        } else {
+            "Another database has its name or its claims now, and firebreak does not touch that one. Move it aside, and run this again."
+        };
+        let mut lines = vec![heading.to_owned()];
         if let Some(deployer) = present.as_ref().and_then(Deployer::of) {
             let [pause, _] = deployer.pause_and_resume();
             lines.extend([

@@ -220,7 +220,7 @@ fn has_plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) 
         takes_namespace
             || with_resource.iter().any(|own| own.name == need.name && own.goes_with_resource)
     });
-    Remains { record, volumes, unreachable: Vec::new(), missing }.way_back(None).is_promised()
+    Remains { record, volumes, unusable: Vec::new(), missing }.way_back(None).is_promised()
 }
 
 #[test]

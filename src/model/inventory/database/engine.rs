@@ -199,6 +199,10 @@ impl EngineFacts<'_> {
         replication_model(self.0) == ReplicationModel::PrimaryReplica
     }
 
+    pub(crate) fn is_sharded(self) -> bool {
+        replication_model(self.0) == ReplicationModel::Sharded
+    }
+
     pub(crate) fn start_step(self) -> Option<&'static str> {
         inherited(self.0, "startStep")?.as_str()
     }

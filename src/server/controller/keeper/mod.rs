@@ -181,7 +181,7 @@ impl Keeper {
             let mut passes = Passes::new(Pace::new("keeper", PAUSE), [keeper.views.changes()]);
             let mut known = None;
             loop {
-                passes.on_change(keeper.reconcile(&mut known)).await;
+                passes.on_change(Box::pin(keeper.reconcile(&mut known))).await;
             }
         })
     }

@@ -117,3 +117,23 @@ fn freeing_a_kept_volume_needs_what_its_deletion_would() {
         &world.with("BlastRadiusPolicy", "keep", &of_another_team).judge(&freeing(&released)),
     );
 }
+
+#[test]
+fn kept_volume_is_guarded_while_it_is_reserved_and_against_another_claim() {
+    let world = plain("mysql", 1).without("Pod", "db").without("StatefulSet", "db");
+    for phase in ["Released", "Available"] {
+        let world = world.clone().with(VOLUME, "pv-", &json!({"status": {"phase": phase}}));
+        let update = |spec: Value| world.update(VOLUME, "pv-data-db-0", &json!({"spec": spec}));
+        assert_denied(&world.delete(VOLUME, "pv-data-db-0"), "the data of a deleted claim");
+        assert_denied(
+            &update(json!({"persistentVolumeReclaimPolicy": "Recycle"})),
+            "destroys the data",
+        );
+        assert_denied(&update(json!({"claimRef": null})), "lets another claim overwrite");
+        assert_denied(
+            &update(json!({"claimRef": {"namespace": "other"}})),
+            "lets another claim overwrite",
+        );
+        assert_allowed(&update(json!({"claimRef": {"name": "data-db-1"}})));
+    }
+}
