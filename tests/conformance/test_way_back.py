@@ -125,7 +125,7 @@ def test_pooler_that_a_denied_deletion_took_comes_back(shop: Database, shell: Sh
     shell.follow(denial, "annotate")
     assert "brings it back" in shell.run(f"kubectl delete --namespace way-back {CLUSTERS}/shop")
 
-    shell.follow(shell.undelete_as_told("way-back/shop"), "rollout restart")
+    shell.follow(shell.undelete_as_advised("way-back/shop"), "rollout restart")
     shop.wait_for_writes()
     assert shop.login()["password"] != old_login["password"]
     assert acknowledged <= shop.rows()
@@ -134,10 +134,10 @@ def test_pooler_that_a_denied_deletion_took_comes_back(shop: Database, shell: Sh
 def test_saved_secret_keeps_every_key(shop: Database, shell: Shell) -> None:
     acknowledged = shop.wait_for_writes()
     old_login = shop.login()
-    shell.delete_as_told("kubectl delete namespace way-back")
+    shell.delete_as_advised("kubectl delete namespace way-back")
     # A user who wants to keep the password looks at the plan first.
     shell.follow(shell.run("firebreak undelete way-back/shop --dry-run"), "kubectl")
-    assert "password will change" not in shell.undelete_as_told("way-back/shop")
+    assert "password will change" not in shell.undelete_as_advised("way-back/shop")
     shop.start_application()
     shop.wait_for_writes()
     assert shop.login() == old_login
@@ -146,27 +146,27 @@ def test_saved_secret_keeps_every_key(shop: Database, shell: Shell) -> None:
 
 def test_clean_up_of_the_quick_start_spares_another_deleted_database(shop: Database, node: Node, shell: Shell) -> None:
     acknowledged = shop.wait_for_writes()
-    shell.delete_as_told("kubectl delete namespace way-back")
+    shell.delete_as_advised("kubectl delete namespace way-back")
     orders = Database(shop.cluster, node, "orders", "orders-db")
     section = (REPOSITORY / "docs/quick-start.md").read_text().split("## Clean up")[1]
     shell.follow(shell.run(section.split("```sh")[1].split("```")[0]))
     until("the volume to be destroyed", lambda: not all(node.path(path).exists() for path in orders.paths))
 
-    shell.undelete_as_told("way-back/shop")
+    shell.undelete_as_advised("way-back/shop")
     assert acknowledged <= shop.rows()
 
 
 def test_interrupted_run_is_finished_after_a_sync(shop: Database, node: Node, shell: Shell) -> None:
     half = Database(shop.cluster, node, "half", "db", has_wal=True)
     half.kubectl("exec", "db-1", "--", "psql", "--dbname=app", "-c", "CREATE TABLE writes AS SELECT 7 AS id")
-    shell.delete_as_told(f"kubectl delete --namespace half {CLUSTERS}/db")
+    shell.delete_as_advised(f"kubectl delete --namespace half {CLUSTERS}/db")
     until(
         "its first claim",
         lambda: "created PersistentVolumeClaim" in (kill_after_first_write(shop.cluster, "half/db") or ""),
     )
     half.apply(half.resource)
 
-    assert "to the claim db-1-wal" in shell.undelete_as_told("half/db")
+    assert "to the claim db-1-wal" in shell.undelete_as_advised("half/db")
     assert until("the database to serve", half.rows) == {"7"}
     assert "nothing to do" in shell.run("firebreak undelete half/db --yes", exit_code=1)
-    shell.delete_as_told("kubectl delete namespace half")
+    shell.delete_as_advised("kubectl delete namespace half")

@@ -111,7 +111,7 @@ struct Guarded<'i> {
     data: &'i DatabaseData,
 }
 
-/// Whether a database is the copy of a restore drill. Any user can set the label, but nobody can rename a database.
+/// Whether a database is the copy of a restore drill. Any user can set the label, but a database cannot be renamed.
 pub(crate) fn is_scratch(group: &Group) -> bool {
     group.is_scratch && group.name.starts_with(SCRATCH_PREFIX)
 }

@@ -74,7 +74,7 @@ impl DataLoss<'_> {
         let command = self.undelete_command();
         if let Some(key) = way.lost_key() {
             return vec![format!(
-                "nobody can read the volumes of {} again, unless you have saved {key}",
+                "the volumes of {} are unreadable, unless you have saved {key}",
                 self.group
             )];
         }

@@ -133,8 +133,9 @@ impl Case<'_> {
         if verdict.decision == Decision::Deny {
             verdict.warnings.extend(advice::warnings_for_helm(self.request));
         } else {
-            let told = losses.iter().filter_map(|loss| Some((loss, self.enforced_rule(loss)?)));
-            let notes = told.flat_map(|(loss, rule)| {
+            let protected =
+                losses.iter().filter_map(|loss| Some((loss, self.enforced_rule(loss)?)));
+            let notes = protected.flat_map(|(loss, rule)| {
                 self.note(loss, rule).into_iter().chain(loss.promise(self.inventory))
             });
             let notes = notes.take(MAX_NAMED);

@@ -83,7 +83,7 @@ impl<'a> Confirmations<'a> {
             || code == ReasonCode::DatabaseRemoved && self.gives_up_data()
     }
 
-    /// Whoever has agreed to lose the data has agreed to start without it.
+    /// A user who has agreed to lose the data has agreed to start without it.
     fn gives_up_data(self) -> bool {
         let Some(new) = &self.request.object else {
             return false;

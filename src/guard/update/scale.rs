@@ -49,7 +49,7 @@ pub(super) fn harm(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> 
     let group = database.group;
     let gone = removed(change, &change.members_of(group));
     let takes_live_member = gone.iter().any(|member| database.health().is_up(*member));
-    // What is down already, or serves nobody, is no worse off.
+    // What is down already, or has no clients, is no worse off.
     if !takes_live_member || database.without(&[]).outage().is_some() {
         return None;
     }

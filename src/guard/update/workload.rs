@@ -166,7 +166,7 @@ impl<'c> Rollout<'c> {
         .harm()
     }
 
-    /// A Deployment starts the new pod before it stops the old one, unless it is told otherwise.
+    /// A Deployment starts the new pod before it stops the old one, unless its strategy says otherwise.
     fn of_overlap(&self) -> Option<Harm> {
         let strategy = &self.new.value()["spec"]["strategy"];
         let surge = &strategy["rollingUpdate"]["maxSurge"];

@@ -17,7 +17,7 @@ fn object(api_group: &str, kind: &str, name: &str) -> Owner {
     Owner { api_group: api_group.into(), kind: kind.into(), name: name.into() }
 }
 
-/// Whether a new database is told to start from existing data, and so does not start empty.
+/// Whether a new database is configured to start from existing data, and so does not start empty.
 pub(crate) fn starts_from_data(resource: &Object) -> bool {
     const SOURCES: [&str; 6] = [
         "/spec/bootstrap/recovery",
@@ -35,7 +35,7 @@ impl Assessment<'_> {
     /// Whether the deletion of its resource deletes the data of its latest backup.
     pub(crate) fn loses_backups_with_resource(self, orphans: bool) -> bool {
         let resource = self.definition().and_then(|definition| definition.resource.as_deref());
-        // A finalizer empties the repositories, whoever owns them.
+        // A finalizer empties the repositories, whichever object owns them.
         if resource.and_then(DatabaseOperator::repository_finalizer_of).is_some() {
             return true;
         }

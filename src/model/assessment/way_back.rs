@@ -138,7 +138,7 @@ impl<'l> Layout<'l> {
             None => {}
         }
         let engine = EngineFacts(self.engine);
-        // A primary with a workload of its own is the primary again, whoever starts first.
+        // A primary with a workload of its own is the primary again, whichever member starts first.
         let has_own_workload = self.primary.and_then(split_ordinal).is_some_and(|(workload, _)| {
             let stems = members.keys().filter_map(|member| split_ordinal(member));
             stems.filter(|(stem, _)| *stem == workload).count() == 1
@@ -216,7 +216,7 @@ impl Remnants<'_> {
 }
 
 impl WayBack {
-    /// Returns the key without which nobody can read the volumes, if that is missing.
+    /// Returns the key without which the volumes are unreadable, if that is missing.
     pub(crate) fn lost_key(&self) -> Option<&Need> {
         self.missing.iter().find(|need| need.purpose == Purpose::Key)
     }

@@ -36,7 +36,7 @@ impl Drains<'_> {
             };
             let causes: Vec<String> = standbys.iter().map(describe).collect();
             let message = format!(
-                "{}: no standby can take over from {}, because {}; first delete the pod of one standby, so that it starts anew on a node that stays, or uncordon its node",
+                "{}: no standby can take over from {}, because {}; first delete the pod of one standby, so that it starts again on a node that stays, or uncordon its node",
                 subject.group,
                 inventory.pod(primary).name,
                 causes.join(", and ")

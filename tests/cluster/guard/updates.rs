@@ -66,11 +66,11 @@ fn check_successor(fixture: &Fixture<'_>) {
     fixture.confirm_and_finish("shop", &format!("delete {CLUSTER}"), "pvc/orders-1");
     let successor = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "metadata": {"name": "orders", "namespace": "shop"},
         "spec": {"instances": 1, "storage": {"size": "1Gi"}}});
-    until("the successor is told of undelete", || {
+    until("the warning names undelete", || {
         let create = cluster.kubectl(&["create", "--dry-run=server", "--filename=-"]);
         let output = create.input(successor.to_string()).run();
-        let is_told = output.code == Some(0)
+        let names_undelete = output.code == Some(0)
             && output.stderr.contains("`firebreak undelete shop/orders` could still");
-        ensure(is_told, output.describe())
+        ensure(names_undelete, output.describe())
     });
 }

@@ -56,11 +56,11 @@ def test_namespace_deleted_after_a_failover(keeping: Cluster, node: Node, topolo
             pool.submit(write_until, stop, mariadb, primary, acknowledged)
             try:
                 until("some writes", lambda: len(acknowledged) > 10)
-                shell.delete_as_told(f"kubectl delete namespace {mariadb.namespace}")
+                shell.delete_as_advised(f"kubectl delete namespace {mariadb.namespace}")
             finally:
                 stop.set()
 
-        output = shell.undelete_as_told(f"{mariadb.namespace}/{NAME}")
+        output = shell.undelete_as_advised(f"{mariadb.namespace}/{NAME}")
         assert "with every write" in output
         shell.follow(output, "kubectl")
         manifest: Object = mariadb.manifest() | {"metadata": {"name": NAME}}

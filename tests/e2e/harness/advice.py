@@ -37,12 +37,12 @@ class Shell:
         assert commands, output
         return "".join(self.run(command) for command in commands)
 
-    def delete_as_told(self, deletion: str) -> str:
+    def delete_as_advised(self, deletion: str) -> str:
         """Does all that the denial of a deletion says, and sends it again. Returns what that prints."""
         self.follow(self.run(deletion, exit_code=1))
         return self.run(deletion)
 
-    def undelete_as_told(self, database: str) -> str:
+    def undelete_as_advised(self, database: str) -> str:
         """Runs `undelete`, and what it asks for, until it succeeds."""
         command = f"firebreak undelete {database} --yes"
         for _ in range(4):

@@ -99,7 +99,7 @@ def delete_namespace(node: Node, shell: Shell, name: str) -> set[int]:
     """Deletes a namespace as its denial says. Returns the rows that its client saw acknowledged up to its end."""
     follow_log = [*node.enter, "kubectl", "logs", "--follow", f"--namespace={name}", "client"]
     with subprocess.Popen(follow_log, stdout=subprocess.PIPE, text=True) as log:
-        warnings = shell.delete_as_told(f"kubectl delete namespace {name}")
+        warnings = shell.delete_as_advised(f"kubectl delete namespace {name}")
         output, _ = log.communicate(timeout=60)
     assert "also needs what goes with it" in warnings
     rows = {write.row for write in client.parse(output) if write.acknowledged}
@@ -139,7 +139,7 @@ def test_patroni_starts_from_the_last_primary(node: Node, shell: Shell) -> None:
         node.path("/shared/patroni/db-0.down").unlink()
         add_empty_volumes(node, PATRONI, 2)
 
-        output = shell.undelete_as_told("patroni/db")
+        output = shell.undelete_as_advised("patroni/db")
         assert "start db-1 first" in output or "start db-2 first" in output
         check_patroni(node, shell, acknowledged)
 
@@ -158,7 +158,7 @@ def test_first_member_of_patroni_from_a_sync_gets_the_newest_volume(node: Node, 
         node.path("/shared/patroni/db-0.down").unlink()
         add_empty_volumes(node, PATRONI, 2)
 
-        output = shell.undelete_as_told("patroni/db")
+        output = shell.undelete_as_advised("patroni/db")
         assert "to the claim pgdata-db-0, so that the data of" in output
         shell.follow(output, "create -f")
         node.kubectl("apply", "--namespace=patroni", f"--filename={HERE}/common.yaml")
@@ -181,7 +181,7 @@ def test_etcd_starts_with_all_members(node: Node, shell: Shell) -> None:
         acknowledged = delete_namespace(node, shell, "etcd")
         node.path("/shared/etcd/db-0.down").unlink()
 
-        assert "with every write" in shell.undelete_as_told("etcd/db")
+        assert "with every write" in shell.undelete_as_advised("etcd/db")
         keys = until("a quorum", lambda: node.kubectl(*etcdctl, "get", "--prefix", "--keys-only", ""))
         assert acknowledged <= set(map(int, keys.split()))
 
@@ -226,7 +226,7 @@ def test_mysql_goes_back_to_helm_with_its_password(node: Node, shell: Shell, tmp
         old_password = password()
         acknowledged = delete_namespace(node, shell, "mysql")
 
-        output = shell.undelete_as_told("mysql/db")
+        output = shell.undelete_as_advised("mysql/db")
         assert "ALTER USER" in output
         assert not node.kubectl("get", "statefulsets", "--namespace=mysql", "--output=name")
         shell.follow(output, "kubectl")

@@ -26,7 +26,7 @@ impl Session<'_> {
         let record = plan.record;
         let name = format!("{}/{}", record.namespace, record.database);
         let mut steps = Vec::new();
-        let heading = if matches!(plan.starter, Starter::Firebreak | Starter::Nobody) {
+        let heading = if matches!(plan.starter, Starter::Firebreak | Starter::AlreadyCreated) {
             steps.extend(self.client_steps(plan).await);
             if let Some(resource) = plan.resource().filter(|_| plan.source == Source::Backup) {
                 steps.extend(
@@ -195,7 +195,7 @@ impl Session<'_> {
             Starter::Firebreak if resource.is_some_and(|own| own.annotation(super::plan::HELM_RELEASE).is_some()) => Some(
                 "Install its Helm release again with `helm upgrade --install`, which adopts it. Helm 4 needs `--force-conflicts` for that.".to_owned(),
             ),
-            Starter::Firebreak | Starter::Sync(_) | Starter::Nobody => None,
+            Starter::Firebreak | Starter::Sync(_) | Starter::AlreadyCreated => None,
         }
     }
 }

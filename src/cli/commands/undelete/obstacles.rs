@@ -123,7 +123,7 @@ impl Session<'_> {
             .iter()
             .map(|need| format!("{need} is missing in the namespace {}.", record.namespace))
             .collect();
-        // Binding claims harms nothing, and whoever starts the database may bring these along.
+        // Binding claims harms nothing, and the chart, sync or user that starts the database may bring these along.
         if plan.starter != Starter::Firebreak && !missing.is_empty() {
             self.say(&std::mem::take(&mut missing).join("\n"))?;
         }

@@ -49,7 +49,7 @@ pub(super) enum Starter {
     Sync(Deployer),
     User,
     /// It exists already, and lacks some of its claims.
-    Nobody,
+    AlreadyCreated,
 }
 
 /// A volume, and the claim that gets it.
@@ -139,7 +139,7 @@ impl Session<'_> {
             Start::Alone(member) => {
                 bindings
                     .retain(|binding| ["", member].contains(&binding.own.recorded.member.as_str()));
-                // Whoever else creates the StatefulSet starts its first member first.
+                // A StatefulSet that firebreak does not create starts with its first member.
                 if starter != Starter::Firebreak && remains.rule() != Some(StartRule::PrimaryAlone)
                 {
                     for binding in
@@ -311,7 +311,7 @@ impl<'p> Plan<'p> {
             record,
             source: Source::Volumes,
             start: Start::All,
-            starter: Starter::Nobody,
+            starter: Starter::AlreadyCreated,
             spare: remains.volumes.iter().filter(|own| !own.is_claimed).count() - unbound.len(),
             bindings: unbound.into_iter().map(Binding::unchanged).collect(),
             objects: prepared(companions(record), record, Source::Volumes)?,
@@ -372,7 +372,7 @@ impl<'p> Plan<'p> {
                 lines.push(format!("  leave it to its sync to create it ({deployer})"));
             }
             Starter::User => lines.push("  leave it to you to apply its manifest".to_owned()),
-            Starter::Firebreak | Starter::Nobody => {}
+            Starter::Firebreak | Starter::AlreadyCreated => {}
         }
         if !self.has_rule && self.start == Start::ByHand {
             lines.push("To start from one member alone instead, and leave the other volumes untouched, add --primary MEMBER.".to_owned());

@@ -238,7 +238,7 @@ impl<'r> Remains<'r> {
         };
         let way = self.way_back(None);
         if let Some(key) = way.lost_key() {
-            format!("{left}, and nobody can read them without {key}")
+            format!("{left}, and are unreadable without {key}")
         } else if way.has_every_write() {
             format!("{left}, with every write up to the deletion")
         } else if way.start == Start::Impossible {

@@ -272,7 +272,7 @@ impl Session<'_> {
                 held_back.push((object, fields));
             }
         }
-        if plan.starter == Starter::Nobody {
+        if plan.starter == Starter::AlreadyCreated {
             workloads.push(resource);
         }
         for workload in &workloads {

@@ -199,7 +199,7 @@ impl<'w> DataLayout<'w> {
         if let Some(place) = self.place() {
             return new.directory().is_some() && new.place() != Some(place);
         }
-        // Without the directory, a mount has moved only if no setting can have told the server to follow it.
+        // Without the directory, a mount has moved only if no setting can have made the server follow it.
         let has_same_settings = ["image", "command", "args", "env", "envFrom"]
             .iter()
             .all(|field| self.server[field] == new.server[field]);

@@ -26,7 +26,7 @@ pub(crate) struct Need {
 /// What a database needs an object for, from the gravest loss to the mildest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Purpose {
-    /// Nobody can read the volumes without it.
+    /// The volumes are unreadable without it.
     Key,
     /// The volumes have the same passwords, and new ones do not work until they are set there.
     Passwords,

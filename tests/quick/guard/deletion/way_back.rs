@@ -67,8 +67,8 @@ fn only_the_volumes_of_the_primary_matter_where_standbys_are_cloned() {
         promise(&kept(World::cnpg(2)).with(VOLUME, "pv-orders-2", &unkept))
             .contains("brings it back")
     );
-    let told = promise(&kept(World::cnpg(2)).with(VOLUME, "pv-orders-1", &unkept));
-    assert!(told.contains("the volumes of its primary, orders-1, are not kept"), "{told}");
+    let warnings = promise(&kept(World::cnpg(2)).with(VOLUME, "pv-orders-1", &unkept));
+    assert!(warnings.contains("the volumes of its primary, orders-1, are not kept"), "{warnings}");
 }
 
 #[test]

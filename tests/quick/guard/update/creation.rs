@@ -40,7 +40,7 @@ fn empty_successor_is_denied_for_every_operator() {
 }
 
 #[test]
-fn successor_of_a_confirmed_deletion_is_told_of_undelete_and_admitted() {
+fn successor_of_a_confirmed_deletion_is_admitted_with_a_warning_that_names_undelete() {
     let deleted = |time: &str, users: &[&str]| {
         let record = json!({"time": time, "user": "engineer", "request": "delete Namespace shop", "kind": "StatefulSet",
             "namespace": "shop", "name": "db", "effect": "destroys all data", "confirmedBy": users});
