@@ -80,9 +80,11 @@ impl Session<'_> {
         &self,
         record: &'r DatabaseRecord,
     ) -> anyhow::Result<Remains<'r>> {
-        // A user who may not list nodes learns of a missing one only from the pod that waits for it.
         let nodes =
             self.client.list(&named_ref("", "v1", "Node", "", ""), "", Consistency::Cached).await;
+        if let Err(error) = &nodes {
+            self.say(&format!("The nodes could not be listed, so a volume below may be on one that is gone: {error}"))?;
+        }
         let cluster = Inventory::from_objects(&nodes.unwrap_or_default(), Origin::Recorded);
         let mut volumes = Vec::new();
         let mut unusable = Vec::new();
