@@ -159,6 +159,12 @@ fn helm_release(object: &Object) -> Option<&str> {
     object.annotation("meta.helm.sh/release-name").filter(|_| object.controller().is_none())
 }
 
+/// Returns the command that creates the objects of a release's last revision again.
+pub(crate) fn helm_rollback(release: &str, namespace: &str) -> String {
+    let release = format!("{} --namespace {}", shell_quote(release), shell_quote(namespace));
+    format!("helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')")
+}
+
 /// Returns the warnings for a denied deletion that may come from Helm. `helm uninstall` prints
 /// warnings, but replaces the denial with "failed to delete release".
 pub(super) fn warnings_for_helm(request: &Request) -> Vec<String> {
@@ -199,11 +205,11 @@ pub(super) fn aftermath(request: &Request) -> Option<String> {
     }
     if let Some(release) = helm_release(old) {
         let namespace = old.annotation("meta.helm.sh/release-namespace").unwrap_or_default();
-        let release = format!("{} --namespace {}", shell_quote(release), shell_quote(namespace));
         return Some(format!(
             "if this is `helm uninstall`, the release's other objects are already gone, its Secrets too, and it stays `uninstalling`\n\
              to finish, which also deletes the last copy of those Secrets, confirm and uninstall again; to keep the database, recreate them with\n  \
-             helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')"
+             {}",
+            helm_rollback(release, namespace)
         ));
     }
     let is_database = DatabaseOperator::of_resource(old).is_some() || old.is("apps", "StatefulSet");

@@ -6,6 +6,7 @@ use crate::base::gitops::Deployer;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::cluster::k8s::dynamic::{Consistency, kind_ref};
+use crate::guard::deletion::helm_rollback;
 use crate::model::assessment::{Start, split_ordinal};
 use crate::model::inventory::{EngineFacts, Need};
 use crate::operators::{DatabaseOperator, Undelete};
@@ -14,10 +15,11 @@ use crate::run::supervise::stop::kubectl_name;
 /// A release whose `helm uninstall` was denied cannot be installed or upgraded, but its history still has its Secrets.
 fn rollback_step(plan: &Plan<'_>) -> Option<String> {
     let Starter::Helm(release) = &plan.starter else { return None };
-    let release = format!("{} --namespace {}", shell_quote(release), plan.record.namespace);
+    let namespace = &plan.record.namespace;
     Some(format!(
-        "If `helm history {release}` still shows the release, roll it back in place of creating its Secrets and installing it:\n  \
-         helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')"
+        "If `helm history {} --namespace {namespace}` still shows the release, roll it back in place of creating its Secrets and installing it:\n  {}",
+        shell_quote(release),
+        helm_rollback(release, namespace)
     ))
 }
 
