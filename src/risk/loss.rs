@@ -119,7 +119,7 @@ impl Harm {
         by_domain[domain as usize]
     }
 
-    fn phrase(self) -> &'static str {
+    pub(super) fn phrase(self) -> &'static str {
         match self {
             Self::StallsWrites => "stalls writes until a timeout",
             Self::TakesLastStandby => "takes the last standby",

@@ -118,6 +118,17 @@ impl Outlook<'_> {
         }
     }
 
+    /// Returns the voters that lack their quorum, or else all members: their name, how many work, and how many must.
+    pub(crate) fn tally(&self) -> (&str, u32, u32) {
+        for set in self.database.database.voter_sets() {
+            let votes = set.votes(|member| self.stays(member));
+            if votes < set.quorum.needs() {
+                return (&set.name, votes, set.quorum.needs());
+            }
+        }
+        ("members", self.count_up(), self.needs().max(1))
+    }
+
     fn has_quorum_of(self, counts: impl Fn(PodId) -> bool) -> bool {
         match (self.membership, self.database.database.quorum) {
             // Shards do not move to the other members by themselves.

@@ -4,6 +4,7 @@
 
 mod budgets;
 mod guard;
+mod outage;
 mod switchover;
 mod waves;
 mod notes;
@@ -13,7 +14,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
-use super::{Domain, Reason, Subject, acceptance};
+use super::{Reason, Subject, acceptance};
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
 use crate::model::inventory::{ACCEPT_RISK, DependencyRole, GroupId, Inventory, NodeId, PodId};
@@ -193,36 +194,8 @@ impl<'i> Drains<'i> {
             database.and_then(Assessment::switchover_warning),
         ];
         check.notes.extend(notes.iter().flatten().map(|note| format!("{}: {note}", subject.group)));
-        let loss = subject.lose(pods);
-        if let Some(harm) = loss.harm.filter(|_| loss.is_outage()) {
-            let reason = harm.reason(Domain::Node);
-            let is_unavoidable =
-                purpose == Purpose::Gate && !self.forbids_downtime && pods.len() == 1;
-            let is_accepted = acceptance::is_accepted(self.inventory, subject.id, reason, self.now);
-            if subject.is_degraded() || !is_unavoidable && !is_accepted {
-                let way_out = if subject.is_degraded() {
-                    "repair its other members first".to_owned()
-                } else if pods.len() > 1 {
-                    "have only one of them on the nodes that you drain; `firebreak risks --explain` says how to spread them".to_owned()
-                } else {
-                    format!(
-                        "first add members that replicate, with an operator or a chart, or accept its downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
-                        reason.name()
-                    )
-                };
-                let message = format!("{}: {}; {way_out}", subject.group, subject.describe(&loss));
-                return check.block(message, subject.is_degraded());
-            }
-            let mut extent = self.extent(pods, moves);
-            if pods.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty()) {
-                extent += "; it has no PersistentVolumeClaim, so its data may be LOST";
-            }
-            check.outages.push(Outage {
-                group: subject.id,
-                extent,
-                is_bare: false,
-                is_proxy: false,
-            });
+        if !self.check_outage(subject, pods, moves, purpose, check) {
+            return;
         }
         let primary = subject.primaries().iter().find(|primary| pods.contains(primary));
         // Without a budget that holds it, the primary is evicted before its operator can react.
