@@ -23,13 +23,15 @@
 # twoPartMajors
 #              its major versions have two numbers, such as 8.4
 # noDowngrade  an earlier minor version cannot read the files of a later one
+# oldestPatchDowngrade
+#              an earlier patch release of this series cannot read the files of a later one
 # startsTogether
 #              after all members have stopped, they find the newest data by themselves
 # startStep    what a user must do to start it on its old volumes
 # resetPassword
 #              how to set new passwords in its data without knowing the old ones
 #
-# An engine inherits its components, its peer ports and the last nine facts from one whose name it starts with.
+# An engine inherits its components, its peer ports and the last ten facts from one whose name it starts with.
 cassandra:
   names: [cassandra]
   ports: [9042]
@@ -148,6 +150,7 @@ mysql:
   majorVersions: true
   twoPartMajors: true
   noDowngrade: true
+  oldestPatchDowngrade: "8.0.34"
   resetPassword: *mysql-reset
 mysql-group-replication:
   names: [mysql-group-replication]

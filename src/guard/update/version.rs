@@ -16,6 +16,7 @@ const UNPINNED: &str = "any";
 pub(super) struct Version {
     pub(super) major: u32,
     minor: Option<u32>,
+    patch: Option<u32>,
 }
 
 impl Version {
@@ -34,7 +35,13 @@ impl Version {
         let (major, rest) = version.split_at(
             version.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(version.len()),
         );
-        Some(Self { major: major.parse().ok()?, minor: rest.strip_prefix('.').and_then(number) })
+        let minor = rest.strip_prefix('.');
+        let after_minor = minor.map(|text| text.trim_start_matches(char::is_numeric));
+        Some(Self {
+            major: major.parse().ok()?,
+            minor: minor.and_then(number),
+            patch: after_minor.and_then(|text| number(text.strip_prefix('.')?)),
+        })
     }
 
     /// Whether it is this version, or one of those that it stands for.
@@ -70,12 +77,28 @@ impl Upgrade<'_> {
         let (from_minor, to_minor) = from.minor.zip(to.minor)?;
         let [old, new] = [(from.major, from_minor), (to.major, to_minor)]
             .map(|(major, minor)| format!("{major}.{minor}"));
+        if old == new {
+            return Self::of_patch(engine, from, to);
+        }
         let is_risky = if to < from {
             facts.refuses_downgrades()
         } else {
             from < to && facts.has_two_part_majors()
         };
         is_risky.then(|| moved(&format!("its {engine} database"), &old, new, to < from))
+    }
+
+    /// Most engines read the files of any patch release of the same series.
+    fn of_patch(engine: &str, from: Version, to: Version) -> Option<Harm> {
+        let oldest = Version::of(EngineFacts(engine).oldest_patch_downgrade()?)?;
+        let [old, new] = [from, to].map(|version| {
+            Some(format!("{}.{}.{}", version.major, version.minor?, version.patch?))
+        });
+        let is_refused = to < from && to < oldest && to.is_within(oldest);
+        if !is_refused {
+            return None;
+        }
+        Some(moved(&format!("its {engine} database"), &old?, new?, true))
     }
 
     /// Whether the new spec has more of these strings than the old one.

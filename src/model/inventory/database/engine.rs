@@ -231,6 +231,10 @@ impl EngineFacts<'_> {
         self.has("noDowngrade")
     }
 
+    pub(crate) fn oldest_patch_downgrade(self) -> Option<&'static str> {
+        inherited(self.0, "oldestPatchDowngrade")?.as_str()
+    }
+
     /// Returns the name of the engine that it is a variant of, such as `mariadb` for `mariadb-galera`.
     pub(crate) fn base_name(self) -> &'static str {
         let ancestors = entries().map(|(name, _)| name).filter(|name| self.0.starts_with(name));

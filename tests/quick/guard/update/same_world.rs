@@ -10,7 +10,7 @@ use firebreak::object::Object;
 use firebreak::policy::PolicySet;
 use serde_json::{Value, json};
 
-use super::{assert_silent, down, edition, scale};
+use super::{assert_silent, down, edition, image, scale, stateful_set};
 use crate::quick::guard::blast::worst_case::{cases, seeds};
 use crate::quick::guard::deletion::commits::Repository;
 use crate::quick::guard::deletion::world::{World, annotated, deletion, judge, merged, request};
@@ -164,4 +164,17 @@ fn commit_that_starts_a_stopped_database_passes_the_gate() {
     )]);
     let output = repository.write("apps/db.yaml", &running).check(&["--edition=2027"]);
     assert_eq!(output.code, Some(0), "{}", output.describe());
+}
+
+#[test]
+fn apply_and_commit_of_an_image_agree_with_and_without_a_snapshot() {
+    let world = stateful_set("postgresql", "postgres:16.3", 1);
+    let old = world.get("StatefulSet", "db");
+    for to in ["postgres:16.9", "postgres:17.0", "postgres:latest", "postgres@sha256:0123"] {
+        let new = merged(old.clone(), &image(to));
+        let applied = judge(&world.view(), &request("UPDATE", &old, &new));
+        assert_eq!(answer(&applied).1.is_empty(), to == "postgres:16.9", "{to}");
+        assert_commit_agrees(&old, &new, Some(&world), &applied);
+        assert_commit_agrees(&old, &new, None, &applied);
+    }
 }

@@ -107,6 +107,13 @@ fn image_that_cannot_read_the_data_is_denied() {
         ("mysql", "mysql:8.4.2", "mysql:8.0.39", Some("this is a rollback")),
         ("mysql", "mysql:8.0.39", "mysql:8.4.2", Some("confirm-version=8.4")),
         ("mysql", "mysql:8.0.39", "mysql:8.0.41", None),
+        ("mysql", "mysql:8.0.41", "mysql:8.0.39", None),
+        ("mysql", "mysql:8.0.41", "mysql:8.0", None),
+        ("mysql", "mysql:8.4.3", "mysql:8.4.2", None),
+        ("mysql", "mysql:5.7.44", "mysql:5.7.40", None),
+        ("mysql", "mysql:8.0.33", "mysql:8.0.31", Some("from version 8.0.33 to 8.0.31")),
+        ("mysql", "mysql:8.0.31", "mysql:8.0.33", None),
+        ("etcd", "etcd:v3.5.9", "etcd:v3.5.1", None),
         ("etcd", "etcd:v3.6.0", "etcd:v3.5.9", Some("from version 3.6 to 3.5")),
         (
             "mysql",
