@@ -100,6 +100,29 @@ pub(crate) fn annotate(request: &Request, annotations: &str) -> String {
     )
 }
 
+/// Says how to give the existing object of a request a confirmation with this value.
+pub(super) fn confirming_commands(
+    request: &Request,
+    value: &str,
+    needs_two: bool,
+    has_lapsed: bool,
+) -> Vec<String> {
+    let mut lines = Vec::new();
+    if has_lapsed {
+        lines.push("first remove the old confirmation".to_owned());
+        lines.push(format!("  {}", annotate(request, &format!("{CONFIRM}-"))));
+    }
+    let annotation = shell_quote(&format!("{CONFIRM}={value}"));
+    if needs_two {
+        lines.push("if the data may be lost, two people must agree: the sender of the request counts as one, and each other runs".to_owned());
+        lines.push(format!("  {}", annotate(request, &format!("{annotation} {APPROVE}=true"))));
+    } else {
+        lines.push("if the data may be lost, confirm that and retry".to_owned());
+        lines.push(format!("  {}", annotate(request, &annotation)));
+    }
+    lines
+}
+
 /// Says how to confirm these losses, or how two people do that.
 pub(super) fn how_to_confirm(
     request: &Request,
@@ -108,34 +131,19 @@ pub(super) fn how_to_confirm(
     has_lapsed: bool,
 ) -> Vec<String> {
     let value = confirming_value(request, losses);
-    let annotation = shell_quote(&format!("{CONFIRM}={value}"));
     let in_manifest = format!("the annotation `{CONFIRM}: {value}`");
-    let is_new = request.operation == Operation::Create;
-    let mut lines = if needs_two && is_new {
-        vec![format!(
-            "if the data may be lost, another person must first give the database {in_manifest}"
-        )]
-    } else if needs_two {
-        let command = annotate(request, &format!("{annotation} {APPROVE}=true"));
-        vec![
-            "if the data may be lost, two people must agree: the sender of the request counts as one, and each other runs".to_owned(),
-            format!("  {command}"),
-        ]
-    } else if is_new {
-        vec![format!("if the data may be lost, give this object {in_manifest}")]
-    } else {
-        vec![
-            "if the data may be lost, confirm that and retry".to_owned(),
-            format!("  {}", annotate(request, &annotation)),
-        ]
-    };
-    if has_lapsed && !is_new {
-        let removal = format!("  {}", annotate(request, &format!("{CONFIRM}-")));
-        lines.splice(..0, ["first remove the old confirmation".to_owned(), removal]);
+    if request.operation == Operation::Create {
+        let step = if needs_two {
+            "another person must first give the database"
+        } else {
+            "give this object"
+        };
+        return vec![format!("if the data may be lost, {step} {in_manifest}")];
     }
+    let mut lines = confirming_commands(request, &value, needs_two, has_lapsed);
     let is_from_git = request.old_object.as_ref().and_then(Deployer::of).is_some()
         || gitops::is_controller(&request.user.name);
-    if is_from_git && !needs_two && !is_new {
+    if is_from_git && !needs_two {
         lines.push(format!("or {}", how_to_commit(request, losses)));
     }
     if request.operation == Operation::Update {

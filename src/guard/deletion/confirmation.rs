@@ -2,12 +2,15 @@
 //! mutating webhook records who did.
 
 use std::collections::BTreeSet;
+use std::time::Duration;
 
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
+use crate::base::calendar::{format_age, format_duration};
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
+use crate::model::assessment::age_of;
 use crate::model::inventory::{GroupId, Inventory};
 
 /// Lists the databases whose data may be lost, each as `NAME` or `NAMESPACE/NAME`.
@@ -81,6 +84,34 @@ impl Confirmation {
             time: volume.annotation(CONFIRMED_AT).and_then(|time| time.parse().ok()),
             is_for_predecessor: false,
         }
+    }
+
+    /// Says why it no longer counts for a request, if it was given once.
+    pub(super) fn lapse(
+        &self,
+        request: &Request,
+        max_age: Option<Duration>,
+        now: Timestamp,
+    ) -> Option<String> {
+        if self.is_for_predecessor && !self.is_given {
+            return Some("the confirmation is older than this database".to_owned());
+        }
+        let [old, new] = [&request.old_object, &request.object]
+            .map(|object| object.as_ref().and_then(|object| object.annotation(CONFIRM)));
+        let is_in_request = new.is_some() && new != old;
+        if !self.is_given || is_in_request {
+            return None;
+        }
+        let limit = max_age?;
+        let Some(time) = self.time else {
+            return Some("the confirmation has no time, because its object was created with it or firebreak did not see it being given".to_owned());
+        };
+        let age = age_of(time, now).filter(|age| *age > limit)?;
+        Some(format!(
+            "the confirmation is {} old, and lapsed after {}",
+            format_age(age),
+            format_duration(limit)
+        ))
     }
 
     /// Returns the people who have agreed, including the sender of the request. A ServiceAccount is no

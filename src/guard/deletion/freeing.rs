@@ -3,16 +3,14 @@
 
 use jiff::Timestamp;
 
-use super::advice::annotate;
-use super::confirmation::{APPROVE, CONFIRM, Confirmation};
+use super::advice::confirming_commands;
+use super::confirmation::{CONFIRM, Confirmation};
 use super::verdict::{REQUIRE, SECOND_PERSON};
 use crate::api::common::added::DeletionsSpec;
 use crate::base::object::Object;
 use crate::base::request::Request;
-use crate::base::shell::shell_quote;
 use crate::guard::judge::{self, ImpactSummary, Verdict};
 use crate::guard::policy::{PolicySet, ReasonCode, Violation};
-use crate::model::assessment::age_of;
 use crate::model::inventory::{FIRST_POLICY, Inventory};
 
 fn is_retained(volume: &Object) -> bool {
@@ -48,15 +46,15 @@ pub(super) fn judge(
     if is_retained(new) && !is_given_away {
         return None;
     }
-    let freeing = Freeing { request, old, new, claim, now };
     let mut violations = Vec::new();
     // The database is gone, so only its namespace can show that a policy was not for it.
     for (policy, rule) in policies.deletion_policies() {
         if policy.protects.covers_namespace(inventory.namespace(namespace))
-            && let Some(violation) = freeing.violation(rule)
+            && let Some(violation) = violation(request, new, claim, rule, now)
         {
             violations.push(Violation {
                 policy: policy.name.clone(),
+                exempted_by: policies.override_of_kept_data(namespace, rule, &request.user, now),
                 enforcement: policy.deletion_enforcement(),
                 ..violation
             });
@@ -73,57 +71,31 @@ pub(super) fn judge(
     Some(Verdict { warnings: judge::violation_warnings(&verdict), ..verdict })
 }
 
-struct Freeing<'f> {
-    request: &'f Request,
-    old: &'f Object,
-    new: &'f Object,
-    claim: &'f str,
+/// Returns what a rule misses in the confirmation of the volume of a claim.
+fn violation(
+    request: &Request,
+    volume: &Object,
+    claim: &str,
+    rule: &DeletionsSpec,
     now: Timestamp,
-}
-
-impl Freeing<'_> {
-    fn violation(&self, rule: &DeletionsSpec) -> Option<Violation> {
-        let confirmation = Confirmation::of_volume(self.new);
-        let value = self.new.annotation(CONFIRM).unwrap_or(self.claim);
-        let annotation = shell_quote(&format!("{CONFIRM}={value}"));
-        let confirm = if rule.second_person {
-            format!(
-                "if the data may be lost, two people must agree: the sender of the request counts as one, and each other runs\n  {}",
-                annotate(self.request, &format!("{annotation} {APPROVE}=true"))
-            )
-        } else {
-            format!(
-                "if the data may be lost, confirm that and retry\n  {}",
-                annotate(self.request, &annotation)
-            )
-        };
-        let (limit, message, remedy) = if !confirmation.is_given {
-            (REQUIRE, "the loss is not confirmed", confirm)
-        } else if self.has_lapsed(&confirmation, rule) {
-            let removal = annotate(self.request, &format!("{CONFIRM}-"));
-            (
-                REQUIRE,
-                "the confirmation has lapsed",
-                format!("first remove the old confirmation\n  {removal}\n{confirm}"),
-            )
-        } else if rule.second_person && confirmation.people(&self.request.user).len() < 2 {
-            (SECOND_PERSON, "two people must agree to the loss", confirm)
-        } else {
-            return None;
-        };
-        Some(Violation {
-            limit: limit.to_owned(),
-            permitted: format!("{:?}", rule.require),
-            message: message.to_owned(),
-            remedy,
-            ..Violation::new(ReasonCode::DeletionUnconfirmed)
-        })
-    }
-
-    fn has_lapsed(&self, confirmation: &Confirmation, rule: &DeletionsSpec) -> bool {
-        let Some(limit) = rule.max_confirmation_age else { return false };
-        let is_in_request = self.new.annotation(CONFIRM) != self.old.annotation(CONFIRM);
-        !is_in_request
-            && confirmation.time.is_none_or(|time| age_of(time, self.now) > Some(limit.0))
-    }
+) -> Option<Violation> {
+    let confirmation = Confirmation::of_volume(volume);
+    let lapse = confirmation.lapse(request, rule.max_confirmation_age.map(|age| age.0), now);
+    let (limit, message) = if !confirmation.is_given {
+        (REQUIRE, "the loss is not confirmed")
+    } else if let Some(lapse) = &lapse {
+        (REQUIRE, lapse.as_str())
+    } else if rule.second_person && confirmation.people(&request.user).len() < 2 {
+        (SECOND_PERSON, "two people must agree to the loss")
+    } else {
+        return None;
+    };
+    let value = volume.annotation(CONFIRM).unwrap_or(claim);
+    Some(Violation {
+        limit: limit.to_owned(),
+        permitted: format!("{:?}", rule.require),
+        message: message.to_owned(),
+        remedy: confirming_commands(request, value, rule.second_person, lapse.is_some()).join("\n"),
+        ..Violation::new(ReasonCode::DeletionUnconfirmed)
+    })
 }

@@ -70,8 +70,16 @@ impl DataLoss<'_> {
 
     /// Tells the sender of an admitted deletion what would bring the database back. Each warning has room for one fact.
     pub(super) fn promise(&self, inventory: &Inventory) -> Vec<String> {
-        let Some(way) = &self.way_back else { return Vec::new() };
         let command = self.undelete_command();
+        let Some(way) = &self.way_back else {
+            // The database itself stays, and has to be moved aside first, so this is no promise.
+            if self.effect == Effect::AllData && self.is_kept_by_firebreak() {
+                return vec![format!(
+                    "its volumes are kept, and {command} says how to get them back"
+                )];
+            }
+            return Vec::new();
+        };
         if let Some(key) = way.lost_key() {
             return vec![format!(
                 "the volumes of {} are unreadable, unless you have saved {key}",

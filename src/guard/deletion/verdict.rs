@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::confirmation::{CONFIRM, Confirmation};
+use super::confirmation::Confirmation;
 use super::describe::{MAX_NAMED, name_list};
 use super::{DataLoss, Effect, advice, subject};
 use crate::api::common::added::{DeletionsSpec, Requirement};
@@ -237,28 +237,10 @@ impl Case<'_> {
         })
     }
 
-    /// Says why a confirmation that was given no longer counts.
+    /// Says why a confirmation that was given no longer counts. In manifests it has no time.
     fn lapse(self, confirmation: &Confirmation, rule: &DeletionsSpec) -> Option<String> {
-        if !confirmation.is_given {
-            return confirmation
-                .is_for_predecessor
-                .then(|| "the confirmation is older than this database".to_owned());
-        }
-        let is_in_request = self.request.object.as_ref().is_some_and(|new| {
-            new.annotation(CONFIRM).is_some()
-                && new.annotation(CONFIRM)
-                    != self.request.old_object.as_ref().and_then(|old| old.annotation(CONFIRM))
-        });
-        let limit = rule.max_confirmation_age.filter(|_| self.has_cluster && !is_in_request)?.0;
-        let Some(time) = confirmation.time else {
-            return Some("the confirmation has no time, because its object was created with it or firebreak did not see it being given".to_owned());
-        };
-        let age = age_of(time, self.now).filter(|age| *age > limit)?;
-        Some(format!(
-            "the confirmation is {} old, and lapsed after {}",
-            format_age(age),
-            format_duration(limit)
-        ))
+        let limit = if self.has_cluster { rule.max_confirmation_age } else { None };
+        confirmation.lapse(self.request, limit.map(|limit| limit.0), self.now)
     }
 
     fn describe_backup(self, loss: &DataLoss<'_>) -> String {

@@ -9,7 +9,7 @@ use jiff::Timestamp;
 
 use super::account::matches_user;
 use super::{Enforcement, Exemption, Maintenance, PolicyCase, PolicySet, Violation};
-use crate::api::common::added::{Override, OverrideSpec};
+use crate::api::common::added::{DeletionsSpec, Override, OverrideSpec};
 use crate::api::policy::exemption::ExemptionSpec;
 use crate::base::object::{Object, Unreadable, escape_to_one_line};
 use crate::base::request::User;
@@ -142,6 +142,31 @@ impl PolicySet {
                 && (!is_about_data || exemption.overrides_data())
                 && !self.override_awaits_approval(exemption, is_about_data, id, inventory)
         })
+    }
+
+    /// Returns the name of an override that lets a user destroy the kept volumes of a namespace. A volume does not say
+    /// which database it had, so an override for one database lifts nothing.
+    pub(crate) fn override_of_kept_data(
+        &self,
+        namespace: &str,
+        rule: &DeletionsSpec,
+        user: &User,
+        now: Timestamp,
+    ) -> Option<String> {
+        let lifts = |exemption: &&Exemption| {
+            let spec = exemption.spec();
+            let needs_two = rule.second_person || self.guarding_exemptions().next().is_some();
+            exemption.overrides.as_ref().is_some_and(|own| own.data && own.database.is_none())
+                && exemption.is_active(now)
+                && spec
+                    .objects
+                    .namespaces
+                    .iter()
+                    .all(|names| names.iter().any(|name| name == namespace))
+                && spec.accounts.iter().all(|accounts| matches_user(&accounts.allow, user))
+                && (!needs_two || exemption.has_second_person)
+        };
+        self.exemptions().iter().find(lifts).map(|exemption| exemption.name.clone())
     }
 
     /// Whether an override lifts no denial of maintenance, or none about data, for a database until a second

@@ -1,5 +1,6 @@
 //! What a verdict says of the way back, and the guard on the update that frees a kept volume.
 
+use firebreak::judge::Decision;
 use serde_json::{Value, json};
 
 use super::world::{CONFIRM, World, annotated, assert_allowed, assert_denied, by, merged, request};
@@ -107,7 +108,7 @@ fn freeing_a_kept_volume_needs_what_its_deletion_would() {
     assert_allowed(&world.judge(&confirmed));
     assert_denied(
         &world.clone().with_rule(&json!({"maxConfirmationAge": "1h"})).judge(&confirmed),
-        "has lapsed",
+        "lapsed after 1h",
     );
     let strict = world.clone().with_rule(&json!({"secondPerson": true}));
     assert_denied(&strict.judge(&by("ann", confirmed.clone())), "two people must agree");
@@ -136,4 +137,35 @@ fn kept_volume_is_guarded_while_it_is_reserved_and_against_another_claim() {
         );
         assert_allowed(&update(json!({"claimRef": {"name": "data-db-1"}})));
     }
+}
+
+#[test]
+fn only_an_override_for_the_data_of_its_namespace_frees_a_kept_volume() {
+    let world = plain("mysql", 1);
+    let volume = world.get(VOLUME, "pv-data-db-0");
+    let request = freeing(&merged(volume, &json!({"status": {"phase": "Released"}})));
+    let overridden = |namespace: &str, scope: Value| {
+        let spec = json!({"policies": ["*"], "permits": ["Override"], "objects": {"namespaces": [namespace]}, "reason": "the pool is full",
+            "approvedBy": "on-call", "from": "2026-11-21T09:55:00Z", "until": "2026-11-21T10:10:00Z", "override": scope});
+        world.clone().and(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption", "metadata": {"name": "now"}, "spec": spec}))
+    };
+    assert_eq!(overridden("shop", json!({"data": true})).judge(&request).decision, Decision::Allow);
+    for refusing in [
+        overridden("shop", json!({})),
+        overridden("billing", json!({"data": true})),
+        overridden("shop", json!({"data": true, "database": "other"})),
+        overridden("shop", json!({"data": true})).with_rule(&json!({"secondPerson": true})),
+    ] {
+        assert_denied(&refusing.judge(&request), "the loss is not confirmed");
+    }
+}
+
+#[test]
+fn deletion_of_the_only_claim_names_undelete_without_a_promise() {
+    let confirmed = json!({"metadata": {"annotations": {CONFIRM: "db"}}});
+    let world = plain("mysql", 1).with("PersistentVolumeClaim", "data-db-0", &confirmed);
+    let verdict = world.delete("PersistentVolumeClaim", "data-db-0");
+    assert_allowed(&verdict);
+    let warnings = verdict.warnings.join("\n");
+    assert!(warnings.contains("`firebreak undelete shop/db` says how"), "{warnings}");
 }
