@@ -9,6 +9,7 @@ pub(crate) mod render;
 pub(crate) mod s3;
 pub(crate) mod shop;
 pub(crate) mod source;
+pub(crate) mod stored_cluster;
 pub(crate) mod upstream;
 pub(crate) mod fake_cluster;
 pub(crate) mod mangle;

@@ -33,5 +33,6 @@ pub(crate) mod schedule;
 mod shared_flags;
 mod suites;
 pub(crate) mod teams;
+mod undelete;
 mod vocabulary;
 pub(crate) mod without_cluster;

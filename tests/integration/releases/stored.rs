@@ -10,16 +10,12 @@
 //! | `billing/invoices` | has an override for its data |
 //! | `staging/reports` | confirmed by `database-owner`, with an override for its data that is not approved |
 
-use std::collections::BTreeMap;
-
-use axum::Router;
-use http::{StatusCode, Uri};
 use serde_json::{Value, json};
 
 use super::compat::lost;
-use crate::support::api_server::{failure, is_in_collection, json_response, serve};
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::source::source;
+use crate::support::stored_cluster::{StoredCluster, path_of};
 
 /// A time at which the overrides and the confirmation are valid.
 const NOW: &str = "--now=2027-01-02T15:23:00Z";
@@ -32,26 +28,13 @@ fn stored(file: &str) -> Value {
         .unwrap()
 }
 
-/// Returns the stored objects by their paths in the API.
-fn objects() -> BTreeMap<String, Value> {
-    let entry = |object: &Value| {
-        let text = |pointer| object.pointer(pointer).and_then(Value::as_str);
-        let version = text("/apiVersion").unwrap();
-        let prefix = if version == "v1" { "api" } else { "apis" };
-        let scope = text("/metadata/namespace").map(|name| format!("/namespaces/{name}"));
-        let plural = format!("{}s", text("/kind").unwrap().to_lowercase()).replace("ys", "ies");
-        let name = text("/metadata/name").unwrap();
-        (
-            format!("/{prefix}/{version}{}/{plural}/{name}", scope.unwrap_or_default()),
-            object.clone(),
-        )
-    };
-    stored("cluster.json")["items"].as_array().unwrap().iter().map(entry).collect()
+fn objects() -> Vec<Value> {
+    stored("cluster.json")["items"].as_array().unwrap().clone()
 }
 
 /// Returns the reasons for which a user may not delete an object, separated by spaces.
 fn denial(user: &str, path: &str, now: &str) -> String {
-    let (_, object) = objects().into_iter().find(|(own, _)| own.ends_with(path)).unwrap();
+    let object = objects().into_iter().find(|own| path_of(own).ends_with(path)).unwrap();
     let api_version = object["apiVersion"].as_str().unwrap();
     let (group, version) = api_version.split_once('/').unwrap_or(("", api_version));
     let review = json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": {
@@ -98,55 +81,11 @@ fn confirmation_keeps_its_author_and_its_time() {
     }
 }
 
-/// Whether an object satisfies each of `KEY`, `!KEY` and `KEY=VALUE` in a label selector.
-fn is_selected(object: &Value, selector: &str) -> bool {
-    let labels = &object["metadata"]["labels"];
-    selector.split_terminator(',').all(|term| {
-        match (term.strip_prefix('!'), term.split_once('=')) {
-            (Some(key), _) => labels[key].is_null(),
-            (None, Some((key, value))) => labels[key] == value,
-            (None, None) => labels[term].is_string(),
-        }
-    })
-}
-
-/// Gets or lists stored objects. The commands find records by their labels, so those are part of the format.
-fn read(uri: &Uri) -> (StatusCode, Value) {
-    let objects = objects();
-    if let Some(object) = objects.get(uri.path()) {
-        return (StatusCode::OK, object.clone());
-    }
-    let query: BTreeMap<_, _> =
-        form_urlencoded::parse(uri.query().unwrap_or("").as_bytes()).collect();
-    let selector = query.get("labelSelector").map_or("", |selector| selector);
-    let name = query.get("fieldSelector").and_then(|field| field.strip_prefix("metadata.name="));
-    let items: Vec<&Value> = objects
-        .iter()
-        .filter(|(path, object)| {
-            is_in_collection(path, uri.path()) && is_selected(object, selector)
-        })
-        .map(|(_, object)| object)
-        .filter(|object| name.is_none_or(|name| object["metadata"]["name"] == name))
-        .collect();
-    // The CRD exists although its only object in this namespace was deleted.
-    if items.is_empty() && !uri.path().ends_with("/shop/clusters") {
-        return failure(StatusCode::NOT_FOUND, "NotFound");
-    }
-    (StatusCode::OK, json!({"metadata": {}, "items": items}))
-}
-
-/// Runs a command against a read-only API server that has the stored objects.
+/// Runs a command against the stored objects. It finds records by their labels, so those are part of the format.
 async fn run_live(command: &str) -> CommandOutput {
-    let handler = async |uri: Uri| {
-        let (status, body) = read(&uri);
-        json_response(status, &body)
-    };
-    let server = serve(Router::new().fallback(axum::routing::get(handler))).await;
-    let config = json!({"current-context": "test", "clusters": [{"name": "test", "cluster": {"server": server}}],
-        "contexts": [{"name": "test", "context": {"cluster": "test"}}]});
-    let dir = TempDir::with(&[("kubeconfig", &config.to_string())]);
-    let output =
-        dir.run(&command.split(' ').chain(["--kubeconfig=kubeconfig"]).collect::<Vec<_>>());
+    let cluster = StoredCluster::start(objects()).await;
+    let output = cluster.run(command);
+    assert_eq!(cluster.writes(), [""; 0], "{command}");
     assert_eq!(output.code, Some(0), "{command}: {}", output.describe());
     output
 }

@@ -18,13 +18,14 @@ use crate::base::yaml;
 use crate::cluster::k8s::review;
 use crate::guard::deletion::{self, confirmation::CONFIRM};
 use crate::guard::policy::PolicySet;
+use crate::model::assessment::WayBack;
 use crate::model::inventory::{
     FIRST_POLICY, Inventory, Origin, Revision, engines, shipped_profiles,
 };
 use crate::operators::DatabaseOperator;
 use crate::run::restore::fields::merged;
 
-const SEEDS: u64 = 12;
+const SEEDS: u64 = 16;
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
 
 /// A database with its resource first, and its pods without volumes.
@@ -58,11 +59,12 @@ fn stateful_set(name: &str, labels: &Value, of_leader: &Value, rng: &mut Rng) ->
     if rng.u8(..3) == 0 {
         server["env"] = json!([{"name": "LOGIN", "valueFrom": {"secretKeyRef": {"name": "login", "key": "password"}}}]);
     }
+    let when_deleted = rng.choice(["Delete", "Delete", "Retain"]);
     let resource = json!({
         "apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "db", "labels": labels},
         "spec": {
             "replicas": size, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
-            "persistentVolumeClaimRetentionPolicy": {"whenDeleted": "Delete"},
+            "persistentVolumeClaimRetentionPolicy": {"whenDeleted": when_deleted},
             "template": {"metadata": {"labels": labels}, "spec": {"containers": [server]}},
         },
     });
@@ -148,7 +150,12 @@ fn world(sample: &Sample, rng: &mut Rng) -> Vec<Object> {
     let mut objects = vec![namespace, resource];
     for pod in &sample.pods {
         let claim = &pod["spec"]["volumes"][0]["persistentVolumeClaim"]["claimName"];
-        let metadata = json!({"name": claim, "namespace": "shop", "ownerReferences": pod["metadata"]["ownerReferences"]});
+        let mut metadata = json!({"name": claim, "namespace": "shop"});
+        if sample.resource["spec"]["persistentVolumeClaimRetentionPolicy"]["whenDeleted"]
+            != "Retain"
+        {
+            metadata["ownerReferences"] = pod["metadata"]["ownerReferences"].clone();
+        }
         let mut volume = json!({
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": claim, "annotations": {FIRST_POLICY: "Delete"}},
             "spec": {"persistentVolumeReclaimPolicy": "Retain", "claimRef": {"namespace": "shop", "name": claim}},
@@ -198,8 +205,8 @@ fn record(objects: &[Object], view: &View) -> Option<DatabaseRecord> {
     })
 }
 
-/// Whether `undelete` has a plan without obstacles once all claims are gone.
-fn has_plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) -> bool {
+/// Returns the plan of `undelete` once the resource is gone.
+fn plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) -> WayBack {
     let mut volumes = Vec::new();
     for recorded in record.volumes.iter().filter(|own| own.retained) {
         let volume = find(objects, "PersistentVolume", &recorded.volume).clone();
@@ -220,13 +227,51 @@ fn has_plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) 
         takes_namespace
             || with_resource.iter().any(|own| own.name == need.name && own.goes_with_resource)
     });
-    Remains { record, volumes, unusable: Vec::new(), missing }.way_back(None).is_promised()
+    Remains { record, volumes, unusable: Vec::new(), missing }.way_back(None)
+}
+
+/// The kinds of case, each of which has to occur.
+#[derive(Clone, Copy)]
+enum Case {
+    Promised,
+    NotPromised,
+    ClaimsStay,
+    ResourceStays,
+}
+
+/// Compares the verdict on a deletion with what `undelete` finds afterwards.
+fn compare(
+    deleted: &Object,
+    view: &View,
+    record: &DatabaseRecord,
+    objects: &[Object],
+) -> Option<Case> {
+    let request = deletion_of(deleted);
+    let losses = deletion::losses(&request, &view.inventory);
+    let [loss] = losses.as_slice() else { return None };
+    let verdict = deletion::judge(&view.inventory, &view.policies, &request, NOW).unwrap();
+    let warns = |text: &str| verdict.warnings.iter().any(|warning| warning.contains(text));
+    let is_promised = warns("brings it back");
+    let context = format!("{} of a {}:\n{}", deleted.reference(), record.engine, verdict.explain());
+    if loss.event.is_none() {
+        // A resource that exists is an obstacle for `undelete`.
+        assert!(!is_promised, "{context}");
+        return Some(Case::ResourceStays);
+    }
+    let plan = plan(record, objects, deleted.is("", "Namespace"));
+    if !loss.is_destructive() {
+        // Its own manifest starts it again on the claims, so the verdict only names what else it needs.
+        assert_eq!(warns("you also need"), !plan.missing.is_empty(), "{context}");
+        return Some(Case::ClaimsStay);
+    }
+    assert_eq!(is_promised, plan.is_promised(), "{context}");
+    Some(if is_promised { Case::Promised } else { Case::NotPromised })
 }
 
 #[test]
 fn verdict_promises_a_way_back_exactly_when_undelete_has_a_plan() {
     let mut judged = BTreeSet::new();
-    let mut outcomes = [0, 0];
+    let mut outcomes = [0; 4];
     for seed in 0..SEEDS {
         let mut rng = Rng::with_seed(seed);
         for sample in samples(&mut rng) {
@@ -243,30 +288,12 @@ fn verdict_promises_a_way_back_exactly_when_undelete_has_a_plan() {
             let crd = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "databases"},
                 "spec": {"group": reference.group, "names": {"kind": reference.kind}}});
             let crd = (reference.group != "apps").then(|| Object::new(crd).unwrap());
-            for deleted in objects[..2].iter().chain(&crd) {
-                let request = deletion_of(deleted);
-                let losses = deletion::losses(&request, &view.inventory);
-                // Where the claims stay, no verdict speaks of `undelete`.
-                if losses.len() != 1 || losses[0].event.is_none() || !losses[0].is_destructive() {
-                    continue;
+            let claim = objects.iter().find(|own| own.is("", "PersistentVolumeClaim"));
+            for deleted in objects[..2].iter().chain(&crd).chain(claim) {
+                if let Some(outcome) = compare(deleted, &view, &record, &objects) {
+                    outcomes[outcome as usize] += 1;
+                    judged.insert(sample.name.clone());
                 }
-                let verdict =
-                    deletion::judge(&view.inventory, &view.policies, &request, NOW).unwrap();
-                let is_promised =
-                    verdict.warnings.iter().any(|warning| warning.contains("brings it back"));
-                let context = format!(
-                    "seed {seed}, {}, {}:\n{}",
-                    sample.name,
-                    deleted.reference(),
-                    verdict.explain()
-                );
-                assert_eq!(
-                    is_promised,
-                    has_plan(&record, &objects, deleted.is("", "Namespace")),
-                    "{context}"
-                );
-                outcomes[usize::from(is_promised)] += 1;
-                judged.insert(sample.name.clone());
             }
         }
     }

@@ -1,0 +1,130 @@
+//! `undelete` for the systems and accidents that no test with a real database covers.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use crate::support::shop::assert_output;
+use crate::support::stored_cluster::StoredCluster;
+
+const GONE_AT: &str = "2026-11-21T09:00:00Z";
+
+fn named(api_version: &str, kind: &str, name: &str, spec: &Value) -> Value {
+    json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "namespace": "shop"}, "spec": spec})
+}
+
+fn stateful_set() -> Value {
+    named("apps/v1", "StatefulSet", "db", &json!({"replicas": 3}))
+}
+
+/// Returns the record of a deleted database whose last member was the primary, and the kept volume of each member.
+fn deleted(engine: &str, manifests: &[&Value], members: &[&str]) -> Vec<Value> {
+    let resource = manifests[0];
+    let recorded = |member: &&str| json!({"claim": format!("data-{member}"), "claimUid": member, "volume": member, "disk": "", "member": member, "retained": true, "manifest": "{}"});
+    let record = json!({
+        "apiVersion": resource["apiVersion"], "kind": resource["kind"], "namespace": "shop", "name": "db", "database": "db", "uid": "first",
+        "engine": engine, "goneAt": GONE_AT, "primary": members.last(), "primaryIsFinal": true,
+        "volumes": members.iter().map(recorded).collect::<Vec<_>>(),
+        "manifests": manifests.iter().map(ToString::to_string).collect::<Vec<_>>(),
+    });
+    let page = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "HistoryPage", "spec": {"database": record},
+        "metadata": {"name": "database-first", "labels": {"firebreak.dev/database-namespace": "shop"}}});
+    let volume = |member: &&str| {
+        let claim = json!({"namespace": "shop", "name": format!("data-{member}"), "uid": member});
+        json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": member}, "status": {"phase": "Released"},
+            "spec": {"persistentVolumeReclaimPolicy": "Retain", "claimRef": claim}})
+    };
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
+    [page].into_iter().chain(members.iter().map(volume)).chain([namespace]).collect()
+}
+
+fn bind_and_start(objects: &mut BTreeMap<String, Value>) {
+    for object in objects.values_mut() {
+        let is_reserved = object["spec"]["claimRef"]["uid"].is_null();
+        match object["kind"].as_str().unwrap() {
+            "PersistentVolume" if is_reserved => object["status"]["phase"] = "Available".into(),
+            "PersistentVolumeClaim" => object["status"]["phase"] = "Bound".into(),
+            "Cluster" => object["status"]["readyInstances"] = 1.into(),
+            _ => {}
+        }
+    }
+}
+
+async fn start(objects: Vec<Value>) -> StoredCluster {
+    let cluster = StoredCluster::start(objects).await;
+    cluster.control(bind_and_start);
+    cluster
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn xtradb_without_its_first_volume_gives_the_first_member_another_one() {
+    let resource = named("pxc.percona.com/v1", "PerconaXtraDBCluster", "db", &json!({}));
+    let mut objects = deleted("mysql", &[&resource], &["db-pxc-0", "db-pxc-1", "db-pxc-2"]);
+    objects[0]["spec"]["database"]["operatedBy"] = "PerconaXtraDBCluster db".into();
+    objects.remove(1);
+    let cluster = start(objects).await;
+    let output = cluster.run("undelete shop/db --yes");
+    assert_output(&output, 0, &["so that the data of db-pxc-1 starts first", "Secret db-secrets"]);
+    assert!(!output.out.contains("every write"), "{}", output.out);
+    assert_eq!(cluster.find("claims/data-db-pxc-0")["spec"]["volumeName"], "db-pxc-1");
+    assert_eq!(cluster.find("volumes/db-pxc-2")["status"]["phase"], "Released");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn volume_on_a_missing_node_is_named_before_anything_changes() {
+    let mut objects = deleted("mysql", &[&stateful_set()], &["db-0"]);
+    objects[1]["spec"]["nodeAffinity"] = json!({"required": {"nodeSelectorTerms": [
+        {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["old"]}]}]}});
+    objects.push(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "new"}}));
+    let cluster = start(objects).await;
+    assert_output(&cluster.run("undelete shop/db --yes"), 1, &["matches no node"]);
+    assert_eq!(cluster.writes(), [""; 0]);
+
+    cluster.forbid("/nodes");
+    assert_output(&cluster.run("undelete shop/db --dry-run"), 0, &["nodes could not be listed"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn engine_that_needs_a_person_gets_its_claims_and_its_steps_and_is_not_started() {
+    for (engine, operated_by, step) in [
+        ("mariadb-galera", None, "safe_to_bootstrap"),
+        ("kafka", Some("Kafka db"), "status.clusterId"),
+    ] {
+        let mut objects = deleted(engine, &[&stateful_set()], &["db-0", "db-1", "db-2"]);
+        objects[0]["spec"]["database"]["operatedBy"] = json!(operated_by);
+        let cluster = start(objects).await;
+        let output = cluster.run("undelete shop/db --yes");
+        assert_output(&output, 0, &[step, "does not run yet", "which was db-2"]);
+        assert!(!output.out.contains("every write"), "{}", output.out);
+        assert_eq!(cluster.find("claims/data-db-2")["spec"]["volumeName"], "db-2");
+        assert_eq!(cluster.find("/statefulsets/"), Value::Null);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn schedule_that_outlived_its_cluster_gets_a_new_backup() {
+    let mut resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &json!({"instances": 1}));
+    resource["metadata"]["annotations"] = json!({"firebreak.dev/backup-injected": "defaults"});
+    let of_database = json!({"cluster": {"name": "db"}, "method": "plugin"});
+    let mut schedule = named("postgresql.cnpg.io/v1", "ScheduledBackup", "nightly", &of_database);
+    let mut objects = deleted("postgresql", &[&resource, &schedule], &["db-1"]);
+    schedule["status"] = json!({"lastCheckTime": GONE_AT});
+    objects.push(schedule);
+    let cluster = start(objects).await;
+    assert_output(&cluster.run("undelete shop/db --yes"), 0, &["Cluster shop/db is back"]);
+    assert_eq!(cluster.find("/backups/")["spec"], of_database);
+    let annotations = &cluster.find("/clusters/db")["metadata"]["annotations"];
+    assert_eq!(annotations["firebreak.dev/backup-injected"], "defaults");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn database_whose_claims_were_deleted_after_it_has_one_row_that_says_kept() {
+    let request = |uid: &str, request: &str| json!({"time": GONE_AT, "user": "ann", "request": request, "kind": "StatefulSet", "namespace": "shop", "name": "db", "uid": uid, "effect": "", "dataKept": true});
+    let requests = [request("first", "delete Namespace shop"), request("", "delete its claim")];
+    let mut objects = deleted("mysql", &[&stateful_set()], &["db-0"]);
+    objects.push(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "HistoryPage", "spec": {"deletions": requests, "dropped": 0},
+        "metadata": {"name": "deletions-2026-11-21", "labels": {"firebreak.dev/deletions-of": "20261121"}}}));
+    let table = start(objects).await.run("backups --deleted").out;
+    let rows: Vec<&str> = table.lines().filter(|line| line.starts_with("shop")).collect();
+    assert!(matches!(rows[..], [row] if row.contains(" kept ")), "{table}");
+}
