@@ -7,10 +7,11 @@ import subprocess
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import partial
 
 import pytest
 
-from harness import images
+from harness import client, images, workers
 from harness.firebreak import Firebreak
 from harness.galera import Galera
 from harness.node import Node, Object
@@ -249,3 +250,41 @@ def test_postgres_is_harmed_by_each_update_that_is_denied(node: Node) -> None:
         user.wait_for_rollout()
         database.takes_writes(timeout=10)
         assert missing_rows(), "two servers on one claim lost nothing"
+
+
+def test_etcd_loses_its_quorum_with_a_node_unless_that_is_drained_first(node: Node) -> None:
+    def nodes_of_members() -> list[str]:
+        pods = node.get("pods", "--namespace=etcd", "--selector=e2e=member")["items"]
+        return [pod["spec"]["nodeName"] for pod in pods]
+
+    def move_to(worker: str) -> None:
+        """Puts two of the three members on a worker."""
+        others = [name for name in node.kubectl("get", "nodes", "--output=name").split() if name != f"node/{worker}"]
+        node.kubectl("cordon", *others)
+        for member in ("db-1", "db-2"):
+            until(f"{member} to go", partial(node.kubectl, "delete", "pod", member, "--namespace=etcd"))
+            user.wait_for_rollout()
+        node.kubectl("uncordon", *others)
+        assert nodes_of_members().count(worker) == 2
+
+    with workers.joined(node, ["a", "b"], [images.database("kills")]) as names, running(node, ETCD) as (database, user):
+        node.kubectl("taint", "nodes", *names, f"{workers.WORKER}-")
+        move_to(names[0])
+        node.kubectl("cordon", names[1])
+        since = time.time()
+        user.follow(user.denied(["delete", "node", names[0]], "QuorumLost"), "kubectl drain")
+        user.wait_for_rollout()
+        deletion = attempt(*node.enter, "kubectl", "delete", "node", names[0])
+        assert (deletion.returncode, deletion.stderr) == (0, "")
+        assert database.longest_gap(since) < 15
+
+        node.kubectl("uncordon", names[1])
+        move_to(names[1])
+        since = time.time()
+        user.force(["delete", "node", names[1]], "QuorumLost")
+        # Kubernetes deletes the pods of a missing node after about a minute.
+        until("the members to be replaced", lambda: names[1] not in nodes_of_members(), timeout=180)
+        user.wait_for_rollout()
+        assert database.takes_writes(timeout=30)
+        writes = client.parse(node.kubectl("logs", "--namespace=etcd", "client"))
+        assert [write for write in writes if write.time > since and not write.acknowledged]
