@@ -170,3 +170,15 @@ def test_interrupted_run_is_finished_after_a_sync(shop: Database, node: Node, sh
     assert until("the database to serve", half.rows) == {"7"}
     assert "nothing to do" in shell.run("firebreak undelete half/db --yes", exit_code=1)
     shell.delete_as_advised("kubectl delete namespace half")
+
+
+def test_reserved_volume_is_freed_by_the_printed_command(shop: Database, node: Node, shell: Shell) -> None:
+    given_up = Database(shop.cluster, node, "given-up", "db")
+    [claim] = shop.cluster.get("pvc", "--namespace=given-up")["items"]
+    volume = claim["spec"]["volumeName"]
+    shell.delete_as_advised("kubectl delete namespace given-up")
+    # `undelete` leaves a volume so for a chart or a sync.
+    shop.cluster.kubectl("patch", f"pv/{volume}", '--patch={"spec": {"claimRef": {"uid": null}}}')
+    shop.cluster.kubectl("wait", "--for=jsonpath={.status.phase}=Available", f"pv/{volume}")
+    shell.follow(shell.run("firebreak backups --volumes given-up/db --include-only-copy"))
+    until("the volume to be destroyed", lambda: not all(node.path(path).exists() for path in given_up.paths))

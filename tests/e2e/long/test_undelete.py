@@ -201,13 +201,14 @@ def write_chart(directory: Path, stateful_set: Object) -> None:
     (templates / "server.yaml").write_text(text)
 
 
-def test_mysql_goes_back_to_helm_with_its_password(node: Node, shell: Shell, tmp_path: Path) -> None:
-    def query(password: str, statement: str) -> set[int]:
-        login = f"host='127.0.0.1', user='owner', password='{password}', ssl={{'check_hostname': False}}"
-        connect = f"import pymysql; cursor = pymysql.connect({login}).cursor()"
-        script = f"{connect}; cursor.execute('{statement}'); print(*(row[0] for row in cursor))"
-        return set(map(int, node.kubectl("exec", "--namespace=mysql", "db-0", "--", "python3", "-c", script).split()))
+def mysql_rows(node: Node, password: str) -> set[int]:
+    login = f"host='127.0.0.1', user='owner', password='{password}', ssl={{'check_hostname': False}}"
+    connect = f"import pymysql; cursor = pymysql.connect({login}).cursor()"
+    script = f"{connect}; cursor.execute('SELECT id FROM app.writes'); print(*(row[0] for row in cursor))"
+    return set(map(int, node.kubectl("exec", "--namespace=mysql", "db-0", "--", "python3", "-c", script).split()))
 
+
+def test_mysql_goes_back_to_helm_with_its_password(node: Node, shell: Shell, tmp_path: Path) -> None:
     def password() -> str:
         return base64.b64decode(node.get("secret", "login", "--namespace=mysql")["data"]["password"]).decode()
 
@@ -234,5 +235,36 @@ def test_mysql_goes_back_to_helm_with_its_password(node: Node, shell: Shell, tmp
         assert "Warning" not in shell.run(install.replace("CHART", "./chart").replace("VALUES", "values.yaml"))
         wait_for_all_members(shell, MYSQL)
         assert password() == old_password
-        assert acknowledged <= until("a login", lambda: query(old_password, "SELECT id FROM app.writes"))
+        assert acknowledged <= until("a login", partial(mysql_rows, node, old_password))
         shell.run("helm upgrade shop ./chart --namespace mysql --set delay=1 --wait")
+
+
+def test_release_whose_uninstall_was_denied_comes_back_by_a_rollback(node: Node, shell: Shell, tmp_path: Path) -> None:
+    volume, stateful_set, writer = MYSQL.objects([])
+    stateful_set["spec"]["persistentVolumeClaimRetentionPolicy"] = {"whenDeleted": "Delete"}
+    write_chart(tmp_path / "chart", stateful_set)
+    (tmp_path / "helm").symlink_to(programs.go_binaries("helm") / "helm")
+    login = ["get", "secret/login", "--namespace=mysql", "--output=jsonpath={.data.password}"]
+    with cleaned_up(node, MYSQL) as database:
+        node.run("install", "--directory", f"--owner={USER}", *MYSQL.volume_paths())
+        run("cp", "--archive", conda.environment("mysql-server=8.4.2"), node.path("/shared/mysql/conda"))
+        node.kubectl("create", "--filename=-", stdin=json.dumps(volume))
+        shell.run("helm install shop ./chart --namespace mysql --create-namespace --wait")
+        node.kubectl("create", "--namespace=mysql", "--filename=-", stdin=json.dumps(writer))
+        until("the client to write", database.acknowledged_rows)
+        let_firebreak_keep_the_volumes(node, MYSQL)
+        old_password = node.kubectl(*login)
+        shell.run("helm uninstall shop --namespace mysql", exit_code=1)
+        # The Secret is gone by now, so there is nothing to save.
+        deletion = "kubectl delete statefulset/db --namespace mysql"
+        shell.follow(shell.run(deletion, exit_code=1), "annotate")
+        shell.run(deletion)
+        until("the claim to go", lambda: not node.kubectl("get", "pvc", "--namespace=mysql", "--output=name"))
+        acknowledged = database.acknowledged_rows()
+
+        output = shell.undelete_as_advised("mysql/db")
+        [rollback] = (line.strip() for line in output.splitlines() if line.strip().startswith("helm rollback"))
+        shell.run(rollback)
+        wait_for_all_members(shell, MYSQL)
+        assert node.kubectl(*login) == old_password
+        assert acknowledged <= until("a login", partial(mysql_rows, node, base64.b64decode(old_password).decode()))
