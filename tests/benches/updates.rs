@@ -116,15 +116,22 @@ fn main() {
     let kill = object(["chaos-mesh.org/v1alpha1", "PodChaos", "kill"], "team-0", kill);
     let chaos = time(&small, &Request::create(kill, User::named("engineer")));
     println!("a verdict on chaos: {chaos:.1} µs");
-    for names in [WEB, ETCD, CLUSTER] {
-        let request = upgrade(names);
+    let spec = json!({"instances": 3, "imageName": "postgresql:16.1", "logLevel": "warning"});
+    let reconfigured = object(CLUSTER, "team-0", json!({"spec": spec}));
+    for (what, request) in [
+        ("a minor upgrade of a Deployment that is no database", upgrade(WEB)),
+        ("a minor upgrade of an etcd StatefulSet", upgrade(ETCD)),
+        ("a minor upgrade of a Cluster", upgrade(CLUSTER)),
+        (
+            "another setting of a Cluster",
+            Request { object: Some(reconfigured), ..upgrade(CLUSTER) },
+        ),
+    ] {
         let own = time(&small, &request);
         let as_chaos =
             median_microseconds(|| judge(&small.inventory, &small.policies, &request, now));
         println!(
-            "a minor upgrade of the {} {}: {own:.1} µs; {:.2}× that verdict, {:.2}× the search for chaos in it, {:.2}× in ten times the cluster",
-            names[1],
-            names[2],
+            "{what}: {own:.1} µs; {:.2}× that verdict, {:.2}× the search for chaos in it, {:.2}× in ten times the cluster",
             own / chaos,
             own / as_chaos,
             time(&large, &request) / own

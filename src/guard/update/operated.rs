@@ -5,10 +5,11 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::change::{Affected, Change};
-use super::declared::{backups_stopped, declared_harms};
+use super::declared::{backups_stopped, declared_harms, version_field};
 use super::harm::Harm;
 use super::part::{Part, are_linked};
 use super::resource;
+use super::version::{Upgrade, Version};
 use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 use crate::base::object::Object;
 use crate::guard::policy::ReasonCode;
@@ -28,6 +29,9 @@ pub(super) fn of_resource(change: &Change<'_>, operator: &DatabaseOperator) -> V
             created.and_then(|new| shared_archive(None, &part(new), operator, change.inventory)),
         );
     };
+    if is_minor_upgrade(change, *first) {
+        return Vec::from_iter(resource::of_restart(change, &databases, operator.settings.members));
+    }
     let versions = match change.old.zip(change.new) {
         Some(scales) if change.is_scale() => scaled(scales, *first, operator, change.inventory),
         Some((old, new)) => Some((part(old), part(new))),
@@ -54,6 +58,31 @@ pub(super) fn of_resource(change: &Change<'_>, operator: &DatabaseOperator) -> V
         .into_iter()
         .map(|harm| Harm { database: harm.database.or(Some(first.id)), ..harm })
         .collect()
+}
+
+/// Whether an update only moves to a version that reads the same data. That is the commonest one, and it leaves the same
+/// database, so there is no need to build that twice.
+fn is_minor_upgrade(change: &Change<'_>, affected: Affected<'_>) -> bool {
+    fn is_same_except(old: &Value, new: &Value, version: &Value) -> bool {
+        match (old, new) {
+            _ if std::ptr::eq(old, version) => true,
+            (Value::Object(old), Value::Object(new)) => {
+                old.len() == new.len()
+                    && old.iter().all(|(key, own)| {
+                        new.get(key).is_some_and(|new| is_same_except(own, new, version))
+                    })
+            }
+            _ => old == new,
+        }
+    }
+    let Some((old, new)) = change.versions() else { return false };
+    let Some(field) = version_field(old) else { return false };
+    let (from, to) = (Version::of_value(field), version_field(new).and_then(Version::of_value));
+    let upgrade = Upgrade { engine: affected.database.engine(), from, to, old, new };
+    old.at(&["metadata", "annotations"]) == new.at(&["metadata", "annotations"])
+        && is_same_except(&old.value()["spec"], &new.value()["spec"], field)
+        && from.zip(to).is_some_and(|(from, to)| from.major == to.major)
+        && upgrade.harm().is_none()
 }
 
 /// Applies the two versions of a Scale to the resource.
