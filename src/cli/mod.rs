@@ -1,5 +1,5 @@
 //! The command line. Commands compute the webhook's verdicts for files or for a live cluster. Apart
-//! from `serve`, only `run`, `stop`, `resume`, `approve`, `notify`, `undelete` and `ui` write to a
+//! from `serve`, only `run`, `stop`, `resume`, `approve`, `notify`, `undelete`, `restore` and `ui` write to a
 //! cluster.
 
 #![allow(
@@ -41,6 +41,7 @@ use commands::notify::NotifyArgs;
 use commands::plan::PlanArgs;
 use commands::replay::ReplayArgs;
 use commands::report::ReportArgs;
+use commands::restore::RestoreArgs;
 use commands::resume::ResumeArgs;
 use commands::review::ReviewArgs;
 use commands::risks::RisksArgs;
@@ -127,6 +128,11 @@ enum Command {
     /// Runs with your own permissions. Shows its plan and asks first, and can be run again after an interruption. Exits
     /// with 1 if something has to be done first.
     Undelete(UndeleteArgs),
+    /// Restore a database to an earlier time, as a copy beside it
+    ///
+    /// Runs with your own permissions, needs nothing installed, and never changes the original. Without a time or a backup, shows
+    /// what can be reached. Exits with 1 if the restore is refused or fails, or if a drill does not pass.
+    Restore(RestoreArgs),
     /// Write JSON Schemas for editors and kubeconform
     Schema(SchemaArgs),
     /// Show what firebreak does, on a made-up shop
@@ -219,6 +225,7 @@ const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
             "risks",
             "databases",
             "backups",
+            "restore",
             "undelete",
             "status",
             "run",
@@ -314,6 +321,7 @@ fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         Command::Test(test) => test.run(out),
         Command::Init(init) => init.resolve().and_then(|args| args.run(out)),
         Command::Exempt(exempt) => exempt.resolve().and_then(|args| args.run(out)),
+        Command::Restore(restore) => restore.run(out),
         Command::Undelete(undelete) => undelete.run(out),
         Command::Schema(schema) => schema.run(out),
         Command::Demo(demo) => demo.run(out),

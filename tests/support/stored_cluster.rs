@@ -1,6 +1,6 @@
 //! An API server that only stores objects, for commands that read and write with a user's rights.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex};
 
 use axum::Router;
@@ -52,12 +52,32 @@ fn is_selected(object: &Value, selector: &str) -> bool {
 }
 
 impl State {
+    /// Serves the kinds of the stored objects.
+    fn discovery(&self, path: &str) -> Option<Value> {
+        let versions =
+            || self.objects.values().map(|object| object["apiVersion"].as_str().unwrap());
+        if path == "/apis" {
+            let groups: BTreeSet<_> = versions().filter_map(|own| own.split_once('/')).collect();
+            let group = |(name, version)| json!({"name": name, "versions": [{"version": version}]});
+            return Some(json!({"groups": groups.into_iter().map(group).collect::<Vec<_>>()}));
+        }
+        let wanted = path.trim_start_matches("/apis/").trim_start_matches("/api/");
+        let mut resources = Vec::new();
+        for (path, object) in self.objects.iter().filter(|(_, own)| own["apiVersion"] == wanted) {
+            resources.push(json!({"name": path.rsplit('/').nth(1), "kind": object["kind"], "verbs": ["list", "watch"]}));
+        }
+        (!resources.is_empty()).then(|| json!({"resources": resources}))
+    }
+
     fn read(&self, uri: &Uri) -> (StatusCode, Value) {
         if self.forbidden.iter().any(|end| uri.path().ends_with(end)) {
             return failure(StatusCode::FORBIDDEN, "Forbidden");
         }
         if let Some(object) = self.objects.get(uri.path()) {
             return (StatusCode::OK, object.clone());
+        }
+        if let Some(discovery) = self.discovery(uri.path()) {
+            return (StatusCode::OK, discovery);
         }
         // The path of a collection has an odd number of segments after the version.
         let after_version = if uri.path().starts_with("/api/") { 3 } else { 4 };

@@ -21,6 +21,7 @@ pub(super) mod notify;
 pub mod plan;
 pub mod replay;
 pub(crate) mod report;
+pub(super) mod restore;
 pub(super) mod resume;
 pub(crate) mod review;
 pub(crate) mod risks;

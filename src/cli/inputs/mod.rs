@@ -27,6 +27,7 @@ pub(crate) mod scenarios;
 pub mod examples;
 pub mod lookup;
 pub(crate) mod live_runs;
+pub(crate) mod session;
 pub mod windows;
 pub(crate) mod team;
 pub(crate) mod time;

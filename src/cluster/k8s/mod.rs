@@ -32,6 +32,7 @@ pub(crate) mod object_stop;
 pub(crate) mod backup;
 pub(crate) mod probe_secrets;
 pub(crate) mod run_target;
+pub(crate) mod scratch;
 
 use std::future::Future;
 use std::pin::Pin;

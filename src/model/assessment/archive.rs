@@ -26,6 +26,18 @@ pub(crate) enum Archive {
     Stalled(Duration),
 }
 
+/// The times to which a database can be restored.
+#[derive(Debug, Clone, PartialEq)]
+pub(crate) struct Reach {
+    pub(crate) from: Option<Timestamp>,
+    /// Why an earlier backup does not count, if there is one.
+    pub(crate) earlier: Option<String>,
+    /// Without it, the log reaches as far as the server has archived.
+    pub(crate) until: Option<Timestamp>,
+    /// Why the latest times may be missing.
+    pub(crate) gap: Option<String>,
+}
+
 fn reported_time(log: &LogArchive) -> Option<Timestamp> {
     match *log {
         LogArchive::Until(time) | LogArchive::LastWrite(time) | LogArchive::VerifiedAt(time) => {
@@ -99,6 +111,30 @@ impl Assessment<'_> {
     /// Returns the times that it can be restored to, however long ago they are.
     pub(crate) fn archive(self) -> Archive {
         archive(self.facts(), |point| self.flaw(point))
+    }
+
+    /// Returns the times that a restore may try, or why there are none. What was archived before a failure still counts.
+    pub(crate) fn reach(self) -> Result<Reach, String> {
+        let facts = self.facts();
+        let (from, gap) = match self.archive() {
+            Archive::Off => return Err("it archives no log".to_owned()),
+            Archive::WithoutBase(cause) => return Err(cause),
+            Archive::Open { from, .. } => (from, None),
+            Archive::Stalled(_) => (facts.earliest, None),
+            Archive::Failing(cause) | Archive::Unknown(cause) => (facts.earliest, Some(cause)),
+        };
+        let mut before = facts.points.iter().filter(|point| Some(point.time) < from);
+        let until = match facts.log {
+            LogArchive::Until(time) | LogArchive::LastWrite(time) => Some(time),
+            LogArchive::Unreported
+            | LogArchive::Off
+            | LogArchive::Broken(_)
+            | LogArchive::Unknown(_)
+            | LogArchive::Working
+            | LogArchive::VerifiedAt(_) => None,
+        };
+        let earlier = before.find_map(|point| self.flaw(point)).map(|flaw| flaw.to_string());
+        Ok(Reach { from, earlier, until, gap })
     }
 
     /// Returns `Open` only if it can be restored to a time that is at most `max_lag` ago.

@@ -31,7 +31,7 @@ use jiff::{SignedDuration, Timestamp};
 use crate::model::inventory::{
     BackupFacts, CEPH_MONITORS, Database, Definition, Group, GroupId, Inventory,
 };
-pub(crate) use archive::Archive;
+pub(crate) use archive::{Archive, Reach};
 pub(crate) use drills::Evidence;
 pub(crate) use health::{Health, MemberCount};
 pub(crate) use holders::starts_from_data;

@@ -29,6 +29,7 @@ pub(super) const DRILL: Drill = Drill {
     patch_before_deletion: None,
     patch_while_terminating: None,
     orphaned_job: |_| None,
+    replacement: Some(replacement),
     caveat: None,
 };
 
@@ -53,8 +54,9 @@ const COPIED: [&str; 15] = [
 fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let source = &restored_spec(restore)?;
     let name = restore.scratch.name();
-    let backup_finished_at = latest_backup(restore);
-    if backup_finished_at.is_none() && restore.source.never_backed_up {
+    let backup_finished_at =
+        latest_backup(restore, restore.target_time().unwrap_or(Timestamp::MAX));
+    if latest_backup(restore, Timestamp::MAX).is_none() && restore.source.never_backed_up {
         return Err(restore.no_backup("none has completed"));
     }
     let mut claims = Vec::new();
@@ -83,7 +85,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "storage": storage(&source["storage"]),
         "walStorage": storage(&source["walStorage"]),
         "tablespaces": (!tablespaces.is_empty()).then_some(tablespaces),
-        "bootstrap": {"recovery": recovery(restore, source)},
+        "bootstrap": {"recovery": recovery(restore, source)?},
         "externalClusters": [source["externalClusters"][0]],
     });
     Ok(Blueprint {
@@ -122,14 +124,33 @@ fn restored_spec(restore: &Restore<'_>) -> Result<Value, Ending> {
 
 /// Returns `bootstrap.recovery`. The instance uses the source's application Secret, because the
 /// operator would otherwise give the application user a new password.
-fn recovery(restore: &Restore<'_>, source: &Value) -> Value {
+fn recovery(restore: &Restore<'_>, source: &Value) -> Result<Value, Ending> {
     // The operator creates no application Secret for a replica cluster.
     let is_replica = source["replica"]["enabled"] == true;
     let secret = (!is_replica).then(|| json!({"name": format!("{}-app", restore.source.name)}));
-    let target = restore.postgres_target_time();
-    let own = json!({"secret": secret,
-        "recoveryTarget": target.map(|it| json!({"targetTime": it}))});
-    merged(own, &source["bootstrap"]["recovery"])
+    let own = json!({"secret": secret, "recoveryTarget": recovery_target(restore)?});
+    Ok(merged(own, &source["bootstrap"]["recovery"]))
+}
+
+/// Returns null for all that is archived.
+fn recovery_target(restore: &Restore<'_>) -> Result<Value, Ending> {
+    let Some(name) = restore.backup else {
+        return Ok(json!(restore.postgres_target_time().map(|it| json!({"targetTime": it}))));
+    };
+    let backup = restore.named_backup(name, "/spec/cluster/name", |backup| {
+        backup["status"]["phase"] == "completed" && backup["spec"]["method"] != "volumeSnapshot"
+    })?;
+    Ok(json!({"backupID": backup["status"]["backupId"], "targetImmediate": true}))
+}
+
+fn replacement(restore: &Restore<'_>, spec: Value) -> Result<Value, Ending> {
+    let recovery = json!({"recoveryTarget": recovery_target(restore)?});
+    // Further Services have fixed names, which the source still uses.
+    let mut spec = merged(spec, &json!({"bootstrap": {"recovery": recovery}}));
+    if let Some(Value::Object(services)) = spec.pointer_mut("/managed/services") {
+        services.remove("additional");
+    }
+    Ok(spec)
 }
 
 /// Returns a storage configuration like the source's, and the claim that results from it.
@@ -148,8 +169,8 @@ fn storage(restore: &Restore<'_>, source: &Value) -> Option<(Value, Value)> {
     Some((json!({"size": size, "pvcTemplate": claim}), claim))
 }
 
-/// Returns the completion time of the latest backup in the object store.
-fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
+/// Returns the completion time of the latest backup in the object store, up to a time.
+fn latest_backup(restore: &Restore<'_>, until: Timestamp) -> Option<Timestamp> {
     let cluster = restore.source.resource;
     let is_own = |it: &&Value| {
         it["spec"]["cluster"]["name"] == restore.source.name
@@ -160,7 +181,7 @@ fn latest_backup(restore: &Restore<'_>) -> Option<Timestamp> {
     let times = backups.filter(is_own).map(|it| &it["status"]["stoppedAt"]);
     let reported = &cluster["status"]["lastSuccessfulBackupByMethod"]["barmanObjectStore"];
     let created = time(&cluster["metadata"]["creationTimestamp"]);
-    let times = times.chain([reported]).filter_map(time);
+    let times = times.chain([reported]).filter_map(time).filter(|it| *it <= until);
     // An earlier backup belongs to a deleted Cluster of the same name.
     times.filter(|it| Some(*it) >= created).max()
 }

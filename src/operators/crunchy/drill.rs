@@ -9,7 +9,7 @@ use crate::base::object::Object;
 use crate::run::restore::Drill;
 use crate::run::restore::fields::{condition, items, merged, pick, time};
 use crate::run::restore::progress::{Instance, Progress, failure, text};
-use crate::run::restore::reason::Ending;
+use crate::run::restore::reason::{Ending, UNSUPPORTED};
 use crate::run::restore::{Blueprint, Kind, Restore, postgres};
 use crate::run::suite::experiments::POSTGRES_TABLES;
 
@@ -30,6 +30,7 @@ pub(super) const DRILL: Drill = Drill {
     patch_before_deletion: None,
     patch_while_terminating: Some(nudge),
     orphaned_job: |_| None,
+    replacement: Some(replacement),
     caveat: None,
 };
 
@@ -183,12 +184,34 @@ fn restore_options<'l>(
         ("archive_cleanup_command", "true"),
         ("recovery_end_command", "true"),
     ]);
-    let target = restore.postgres_target_time().into_iter();
-    target
-        .flat_map(|time| ["--type=time".to_owned(), format!("--target=\"{time}\"")])
+    target_options(restore)
+        .into_iter()
         .chain(["--archive-mode=off".to_owned()])
         .chain(settings.map(|(key, value)| format!("--recovery-option={key}={value}")))
         .collect()
+}
+
+/// Returns none for all that is archived.
+fn target_options(restore: &Restore<'_>) -> Vec<String> {
+    match (restore.backup, restore.postgres_target_time()) {
+        (Some(label), _) => vec!["--type=immediate".to_owned(), format!("--set={label}")],
+        (None, Some(time)) => vec!["--type=time".to_owned(), format!("--target=\"{time}\"")],
+        (None, None) => Vec::new(),
+    }
+}
+
+fn replacement(restore: &Restore<'_>, mut spec: Value) -> Result<Value, Ending> {
+    if spec["service"]["nodePort"].is_number() {
+        let message = "its Service has a fixed nodePort, which two databases cannot share";
+        return Err(Ending::new(UNSUPPORTED, message));
+    }
+    spec["dataSource"]["pgbackrest"]["options"] = json!(target_options(restore));
+    // Without a list, the user and the database are named after the cluster, and the new ones would be empty.
+    if spec["users"].is_null() {
+        let name = restore.source.name;
+        spec["users"] = json!([{"name": name, "databases": [name]}]);
+    }
+    Ok(spec)
 }
 
 /// Returns an instance set with one member like the source's, and its claims.

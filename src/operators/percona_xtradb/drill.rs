@@ -39,6 +39,7 @@ pub(super) const DRILL: Drill = Drill {
     patch_before_deletion: Some(patch_before_deletion),
     patch_while_terminating: None,
     orphaned_job,
+    replacement: None,
     caveat: Some(
         "drills of Percona XtraDB Cluster have never run with a real database; try this one outside production first",
     ),
@@ -125,6 +126,10 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
 
 /// Returns the name and completion time of the latest backup before the point in time.
 fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r str, Timestamp), Ending> {
+    if let Some(name) = restore.backup {
+        restore
+            .named_backup(name, "/spec/pxcCluster", |it| it["status"]["state"] == "Succeeded")?;
+    }
     let until = restore.target_time().unwrap_or(restore.started_at);
     let created = time(&restore.source.resource["metadata"]["creationTimestamp"]);
     let usable = |backup: &'r Object| {
@@ -134,7 +139,8 @@ fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r str, Timestamp), Ending> {
             && it["status"]["state"] == "Succeeded"
             && !backup.is_terminating()
             && Some(finished) >= created
-            && finished <= until;
+            && finished <= until
+            && restore.backup.is_none_or(|name| backup.reference().name == name);
         is_usable.then_some((backup.reference().name.as_str(), finished))
     };
     let all = restore.source.backups.iter().filter_map(usable);
@@ -147,6 +153,7 @@ fn binary_logs(restore: &Restore<'_>) -> Result<Option<Value>, Ending> {
     let pitr = &restore.source.resource["spec"]["backup"]["pitr"];
     let from = json!({"storageName": pitr["storageName"]});
     match (pitr["enabled"] == true, restore.target_time()) {
+        _ if restore.backup.is_some() => Ok(None),
         (false, None) => Ok(None),
         (false, Some(_)) => Err(restore.no_backup("a point in time needs spec.backup.pitr")),
         (true, None) => Ok(Some(json!({"type": "latest", "backupSource": from}))),

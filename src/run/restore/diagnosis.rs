@@ -1,6 +1,7 @@
 //! Finds the cause of a failed restore in the log of its container. A log can hold row data, so
 //! none of its text is quoted, except the name of a WAL segment.
 
+use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::reason::{Ending, NO_BACKUP, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED};
@@ -14,7 +15,12 @@ struct Cause {
 }
 
 /// An earlier cause can also produce the messages of a later one.
-const CAUSES: [Cause; 4] = [
+const CAUSES: [Cause; 5] = [
+    Cause {
+        reason: RESTORE_FAILED,
+        message: "the store of the backups rejects the key in the database's settings",
+        signs: &["InvalidAccessKeyId", "SignatureDoesNotMatch", "An error occurred (403)"],
+    },
     Cause {
         reason: NO_BACKUP,
         message: "the archive has no base backup, or none from before the point in time",
@@ -111,6 +117,12 @@ pub(crate) fn diagnose(log: &str) -> Option<Ending> {
     let segment = last_segment(log).map(|name| format!(" (the last one restored was {name})"));
     let message = format!("{}{}", cause.message, segment.unwrap_or_default());
     Some(Ending { diagnosis: Some(cause.message), ..Ending::new(cause.reason, message) })
+}
+
+/// Returns the time of the last transaction that PostgreSQL replayed, if its log has that.
+pub(crate) fn last_transaction(log: &str) -> Option<Timestamp> {
+    let (_, rest) = log.rsplit_once("last completed transaction was at log time ")?;
+    rest.split(['"', '\n']).next()?.trim().parse().ok()
 }
 
 /// Returns the last WAL segment that PostgreSQL restored. CloudNativePG logs JSON, which escapes

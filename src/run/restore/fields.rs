@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 
 use super::Restore;
 use super::reason::{Ending, NO_BACKUP};
+use crate::base::object::Object;
 
 /// Returns the listed fields of an object.
 pub(crate) fn pick(from: &Value, keys: &[&str]) -> Value {
@@ -40,6 +41,36 @@ impl Restore<'_> {
         let class = self.spec.storage_class.as_deref().map(Value::from);
         let class = class.unwrap_or_else(|| source["storageClassName"].clone());
         merged(pick(source, &allowed), &json!({"storageClassName": class}))
+    }
+
+    /// Returns a backup object of the source by its name. `database` is the JSON pointer to the name of its database.
+    pub(crate) fn named_backup(
+        &self,
+        name: &str,
+        database: &str,
+        is_usable: impl Fn(&Value) -> bool,
+    ) -> Result<&Value, Ending> {
+        let created = time(&self.source.resource["metadata"]["creationTimestamp"]);
+        let mut usable: Vec<&Value> = self.source.backups.iter().map(Object::value).collect();
+        usable.retain(|backup| {
+            backup.pointer(database).is_some_and(|own| own == self.source.name)
+                && time(&backup["metadata"]["creationTimestamp"]) >= created
+                && is_usable(backup)
+        });
+        if let Some(backup) = usable.iter().find(|backup| backup["metadata"]["name"] == name) {
+            return Ok(backup);
+        }
+        usable.sort_by_key(|backup| {
+            std::cmp::Reverse(time(&backup["metadata"]["creationTimestamp"]))
+        });
+        let names: Vec<&str> = usable
+            .iter()
+            .take(5)
+            .filter_map(|backup| backup["metadata"]["name"].as_str())
+            .collect();
+        let newest = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
+        Err(self
+            .no_backup(&format!("{name:?} is no completed backup of it; the newest are: {newest}")))
     }
 
     /// Returns the ending of a drill whose source has no backup.

@@ -15,6 +15,9 @@ pub(super) const JOB: Kind = ("batch", "v1", "Job");
 
 /// Variable with the point in time, which is empty for the latest backup.
 const POINT_IN_TIME_VARIABLE: &str = "FIREBREAK_POINT_IN_TIME";
+/// Variable with the name of the backup. It is not set for the latest.
+pub(crate) const BACKUP_VARIABLE: &str = "FIREBREAK_BACKUP";
+
 /// Time by which the Job outlasts the drill's timeouts. Then it ends even if firebreak is down.
 const DEADLINE_GRACE: Duration = Duration::from_mins(5);
 
@@ -78,8 +81,10 @@ pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let label = json!({"metadata": {"labels": {RESTORE_DRILL_LABEL: restore.scratch.uid}}});
     let target = restore.postgres_target_time().unwrap_or_default();
     let variable = json!({"name": POINT_IN_TIME_VARIABLE, "value": target});
+    let backup = restore.backup.map(|name| json!({"name": BACKUP_VARIABLE, "value": name}));
     let with_variable = |it: &Value| {
-        let env: Vec<&Value> = [&variable].into_iter().chain(items(&it["env"])).collect();
+        let env: Vec<&Value> =
+            [&variable].into_iter().chain(&backup).chain(items(&it["env"])).collect();
         merged(it.clone(), &json!({"env": env}))
     };
     let with_label = |it: &Value| match it.get("ephemeral") {
@@ -104,7 +109,9 @@ pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let template = merged(merged(template.clone(), &own), &label);
     let deadline = [restore.spec.time_allowed(), restore.time_to_check];
     let deadline = deadline.into_iter().fold(DEADLINE_GRACE, Duration::saturating_add);
-    let deadline = u32::try_from(deadline.as_secs()).ok();
+    // A copy that no run owns must not expire under its user.
+    let deadline =
+        if restore.scratch.run.is_empty() { None } else { u32::try_from(deadline.as_secs()).ok() };
     Ok(Blueprint {
         pod_labels: template["metadata"]["labels"].clone(),
         specs: vec![

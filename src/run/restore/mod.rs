@@ -17,6 +17,7 @@ pub(crate) mod failed_experiments;
 pub(crate) mod progress;
 pub(crate) mod checks;
 pub(crate) mod warnings;
+pub(crate) mod copy;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -32,7 +33,9 @@ use crate::api::policy::GROUP;
 use crate::backup::OPT_OUT;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::selector::{LabelSelector, Labelled};
-use crate::model::inventory::{Pod, RESTORE_DRILL_LABEL, SCRATCH_PREFIX, SCRATCH_UID_LEN};
+use crate::model::inventory::{
+    Inventory, Pod, RESTORE_DRILL_LABEL, SCRATCH_PREFIX, SCRATCH_UID_LEN,
+};
 use crate::operators::DatabaseOperator;
 use network::{Direction, Isolation, NamespacePolicies};
 use progress::{Instance, Progress};
@@ -103,9 +106,13 @@ pub(crate) struct Drill {
     /// For a deleted Job that the operator's finalizer holds, returns its owner, and the patch that
     /// releases the Job once that owner is gone.
     pub(crate) orphaned_job: fn(&Object) -> Option<(ObjectRef, Value)>,
+    /// Takes the spec that restores a deleted database. Returns that of a new database with the data of this restore.
+    pub(crate) replacement: Option<Replacement>,
     /// Warning for the author of such a drill.
     pub(crate) caveat: Option<&'static str>,
 }
+
+type Replacement = fn(&Restore<'_>, Value) -> Result<Value, Ending>;
 
 impl Drill {
     pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
@@ -156,6 +163,7 @@ impl RestoreMethod {
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Scratch<'a> {
     pub(crate) namespace: &'a str,
+    /// Empty for a copy of `firebreak restore`, which no run owns.
     pub(crate) run: &'a str,
     pub(crate) uid: &'a str,
 }
@@ -227,9 +235,14 @@ impl<'a> Scratch<'a> {
             json!({RESTORE_DRILL_LABEL: self.uid, RUN_LABEL: self.run, MANAGED_BY.0: MANAGED_BY.1});
         let owner = json!({"apiVersion": format!("{GROUP}/v1alpha1"), "kind": RUN_KIND,
             "name": self.run, "uid": self.uid});
-        let value = json!({"apiVersion": it.api_version(), "kind": it.kind, "spec": spec,
+        let mut value = json!({"apiVersion": it.api_version(), "kind": it.kind, "spec": spec,
             "metadata": {"name": name, "namespace": it.namespace, "labels": labels,
                 "annotations": {OPT_OUT: "ignore"}, "ownerReferences": [owner]}});
+        if self.run.is_empty() {
+            let ownerless =
+                json!({"ownerReferences": null, "labels": {RUN_LABEL: null, MANAGED_BY.0: null}});
+            value["metadata"] = fields::merged(value["metadata"].take(), &ownerless);
+        }
         Object::new(value).map_err(|error| Ending::new(UNSUPPORTED, error.to_string()))
     }
 }
@@ -256,6 +269,8 @@ pub(crate) struct Source<'a> {
 pub(crate) struct Restore<'a> {
     pub(crate) scratch: Scratch<'a>,
     pub(crate) spec: &'a RestoreSpec,
+    /// The backup to restore as it is, without the log that follows it.
+    pub(crate) backup: Option<&'a str>,
     pub(crate) source: Source<'a>,
     pub(crate) started_at: Timestamp,
     /// Time allowed for the checks, once the instance is up.
@@ -296,7 +311,11 @@ impl Restore<'_> {
             None => job::blueprint(self),
         }?;
         let labels = strings(&blueprint.pod_labels);
-        if let Some(service) = self.source.services.iter().find(|it| selects(it, &labels)) {
+        // Once the instance exists, its operator has given it Services of its own.
+        let own_prefix = format!("{}-", self.scratch.name());
+        let is_foreign = |service: &&Object| !service.reference().name.starts_with(&own_prefix);
+        let mut services = self.source.services.iter().filter(is_foreign);
+        if let Some(service) = services.find(|it| selects(it, &labels)) {
             let message = format!(
                 "{} would send traffic to the scratch pod; narrow its selector, or change the pod's labels",
                 service.reference()
@@ -359,4 +378,15 @@ pub(super) fn strings(map: &Value) -> BTreeMap<String, String> {
 pub(super) fn selects(service: &Object, labels: &impl Labelled) -> bool {
     let selector = strings(&service.value()["spec"]["selector"]);
     !selector.is_empty() && LabelSelector::equalities(&selector).matches(labels)
+}
+
+/// Returns the ports that the members of the cluster's databases declare.
+pub(crate) fn database_ports(inventory: &Inventory) -> BTreeSet<u32> {
+    inventory
+        .groups()
+        .filter(|(_, group)| group.database.is_some())
+        .flat_map(|(_, group)| &group.members)
+        .flat_map(|member| &inventory.pod(*member).ports)
+        .map(|port| port.number)
+        .collect()
 }

@@ -42,9 +42,8 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
 
 #[test]
 fn help_starts_with_the_everyday_commands() {
-    let everyday =
-        "check plan risks databases backups undelete status run stop resume report ui doctor";
-    assert_eq!(subcommands()[..13].join(" "), everyday);
+    let everyday = "check plan risks databases backups restore undelete status run stop resume report ui doctor";
+    assert_eq!(subcommands()[..14].join(" "), everyday);
 }
 
 #[test]

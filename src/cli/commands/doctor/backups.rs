@@ -4,13 +4,42 @@
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
 use crate::api::backup_defaults::BackupDefaultsStatus;
+use crate::api::experiment::restore::RestoreMethod;
 use crate::api::policy::GROUP;
 use crate::backup::{KIND, PREREQUISITES_MET};
+use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
+use crate::model::assessment::age_of;
+use crate::run::restore::Scratch;
+
+const OLD_COPY: std::time::Duration = std::time::Duration::from_hours(72);
 
 pub(super) fn check(observed: &Observation) -> Vec<Finding> {
     observed.cluster.all(GROUP, KIND).flat_map(check_defaults).collect()
+}
+
+/// Lists the copies of `firebreak restore` that may have been forgotten. Nothing else reports them.
+pub(super) fn check_copies(observed: &Observation) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    for (group, _, kind) in RestoreMethod::all().map(|method| method.kinds()[0]) {
+        for copy in observed.cluster.all(group, kind).filter(|own| Scratch::of_copy(own).is_some())
+        {
+            let age = stored_runs::created(copy).and_then(|created| age_of(created, observed.now));
+            let Some(age) = age.filter(|age| *age > OLD_COPY) else { continue };
+            let reference = copy.reference();
+            let message = format!(
+                "{reference} is a restored copy from {} ago, and has no backups",
+                format_age(age)
+            );
+            let fix = format!(
+                "if it is no longer needed, run: firebreak restore {}/{} --discard",
+                reference.namespace, reference.name
+            );
+            findings.push(Check::Backups.finding(Status::Warning, message).fix(fix));
+        }
+    }
+    findings
 }
 
 fn check_defaults(defaults: &Object) -> Vec<Finding> {
@@ -81,6 +110,20 @@ mod tests {
             "metadata": {"name": "shop", "generation": generation},
             "status": {"unprotected": unprotected,
                 "conditions": [condition("Ready", "True"), condition(PREREQUISITES_MET, met)]}})])
+    }
+
+    #[test]
+    fn only_an_old_copy_is_listed() {
+        let copy = |created: &str| {
+            Observation::with([
+                json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "spec": {"instances": 1},
+                "metadata": {"name": "restore-0123456789ab", "namespace": "shop", "creationTimestamp": created,
+                    "labels": {"firebreak.dev/restore-drill": "0123456789abcdef"}, "annotations": {"firebreak.dev/restored-from": "db"}}}),
+            ])
+        };
+        let old = copy("1960-01-01T00:00:00Z");
+        old.assert_finds(Check::Backups, Status::Warning, "shop/restore-0123456789ab --discard");
+        assert!(check_copies(&copy(&old.now.to_string())).is_empty());
     }
 
     #[test]

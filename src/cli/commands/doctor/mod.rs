@@ -74,6 +74,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     let mut findings = webhook::check(observed, &inventory);
     findings.extend(coverage::check(observed, &inventory));
     findings.extend(backups::check(observed));
+    findings.extend(backups::check_copies(observed));
     findings.extend(stops::check_daemons(&inventory));
     findings.extend(controllers::check(observed, &inventory));
     if observed.is_installed() {

@@ -10,7 +10,7 @@ use serde::Deserialize as _;
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use super::dump_download::Download;
 use super::dump_drill;
-use crate::api::experiment::restore::RestoreMethod;
+use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::base::object::Object;
 use crate::cli::terminal::Outcome;
@@ -59,7 +59,8 @@ impl DrillArgs {
         let namespace = group.namespace.as_str();
         let rbac = inventory.referenced_objects();
         let (name, existing) = self.unused_name(group, &inventory);
-        let download = self.download(group, &inventory);
+        let cron_jobs = self.database.list(&kind_ref("batch", "v1", "CronJob", namespace));
+        let download = download(group, &cron_jobs.unwrap_or_default(), &inventory);
         let dump = dump_drill::draft(group, &name, download.as_ref(), &inventory);
         let text = drill(group, &name, dump.as_ref());
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
@@ -94,15 +95,6 @@ impl DrillArgs {
         steps.extend(existing);
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)
-    }
-
-    fn download(&self, group: &Group, inventory: &Inventory) -> Option<Download> {
-        let name = Assessment::lasting(inventory, group)?
-            .schedules()
-            .find_map(|schedule| schedule.cron_job.as_ref())?;
-        let cron_jobs =
-            self.database.list(&kind_ref("batch", "v1", "CronJob", &group.namespace)).ok()?;
-        Download::of(cron_jobs.iter().find(|cron_job| cron_job.reference().name == *name)?)
     }
 
     /// Returns a name that replaces no experiment, and a step for each drill that the database has already.
@@ -182,4 +174,25 @@ spec:
         scalar(&group.name),
         namespace = crate::base::object::escape_to_one_line(&group.namespace),
     )
+}
+
+/// Returns the drill that this command would draft, if that needs no editing. `cron_jobs` are those of the namespace.
+pub(crate) fn drafted_drill(
+    group: &Group,
+    cron_jobs: &[Object],
+    inventory: &Inventory,
+) -> Option<RestoreSpec> {
+    let download = download(group, cron_jobs, inventory).filter(|own| own.password.is_some());
+    let dump = download.and_then(|own| dump_drill::draft(group, "copy", Some(&own), inventory));
+    let experiment = parse(&drill(group, "copy", dump.as_ref())).ok()?;
+    let spec = RestoreSpec::deserialize(&experiment.value()["spec"]["native"]["restore"]).ok()?;
+    let is_placeholder = spec.job.is_some() && dump.is_none();
+    (!is_placeholder).then_some(spec)
+}
+
+fn download(group: &Group, cron_jobs: &[Object], inventory: &Inventory) -> Option<Download> {
+    let name = Assessment::lasting(inventory, group)?
+        .schedules()
+        .find_map(|schedule| schedule.cron_job.as_ref())?;
+    Download::of(cron_jobs.iter().find(|cron_job| cron_job.reference().name == *name)?)
 }

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::base::object::Object;
+use crate::run::restore::job::BACKUP_VARIABLE;
 
 /// What a drill takes from the CronJob.
 pub(super) struct Download {
@@ -44,7 +45,7 @@ impl Download {
         let unpack = if script.contains("gzip") { " | gunzip" } else { "" };
         let script = format!(
             "set -o pipefail\n\
-             name=$(aws{endpoint} s3 ls s3://{prefix} | sort | tail -n 1 | sed 's/.* //')\n\
+             name=${{{BACKUP_VARIABLE}:-$(aws{endpoint} s3 ls s3://{prefix} | sort | tail -n 1 | sed 's/.* //')}}\n\
              aws{endpoint} s3 cp \"s3://{directory}/$name\" -{unpack} >/dump/dump.sql\n\
              tail /dump/dump.sql | grep -i 'dump complete' || {{ echo \"$name is incomplete\"; exit 1; }}\n"
         );

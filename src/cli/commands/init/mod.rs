@@ -31,6 +31,8 @@ use crate::cli::terminal::Outcome;
 use crate::guard::policy::{PolicySet, did_you_mean, nearest};
 use crate::model::inventory::{Group, Inventory};
 
+pub(crate) use drill::drafted_drill;
+
 /// Namespaces of Kubernetes, firebreak, the chaos tools and the infrastructure that databases depend
 /// on, as in the built-in policies. Those that start with `kube-` or `openshift-` count too.
 const SYSTEM_NAMESPACES: [&str; 8] = [

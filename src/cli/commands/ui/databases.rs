@@ -20,6 +20,7 @@ use crate::guard::policy::Enforcement;
 use crate::model::assessment::Start;
 use crate::model::assessment::{Assessment, Health, Loss};
 use crate::model::inventory::{Group, GroupId, Inventory, PodId, Writer};
+use crate::operators::DatabaseOperator;
 use crate::risk::{Reason, Severity};
 
 const MAX_RECENT_RUNS: usize = 5;
@@ -297,6 +298,20 @@ fn deleted(snapshot: &Snapshot, params: &Params) -> Vec<Value> {
         .collect()
 }
 
+/// Returns the times that `firebreak restore` can reach, and how much of the span from the first one until now they are.
+fn reach(group: &Group, snapshot: &Snapshot) -> Option<Value> {
+    DatabaseOperator::of_database(group)?.drill.as_ref()?;
+    let reach = Assessment::of(&snapshot.view.inventory, group, snapshot.now)?.reach().ok()?;
+    // A broken archive ends at a time that only the server knows, and the page names that problem.
+    if reach.gap.is_some() {
+        return None;
+    }
+    let from = reach.from?;
+    let seconds = |until: Timestamp| until.duration_since(from).as_secs().max(1);
+    let percent = 100 * seconds(reach.until.unwrap_or(snapshot.now)) / seconds(snapshot.now);
+    Some(json!({"from": from, "until": reach.until, "percent": percent.clamp(1, 100)}))
+}
+
 pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Option<Value> {
     let inventory = &*snapshot.view.inventory;
     let (id, _) = find(inventory, params.get("name"))?;
@@ -316,6 +331,7 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
     });
     Some(json!({
         "risks": {"total": findings.len(), "rows": findings.iter().take(MAX_FINDINGS).collect::<Vec<_>>()},
+        "reach": reach(row.group, snapshot),
         "database": row.describe(snapshot), "hit": pods, "recent": recent.collect::<Vec<_>>(),
         "open": runs.into_iter().map(chaos::describe_run).collect::<Vec<_>>(),
         "chaos": params.page(&rows, PAGE_SIZE, |index| chaos::describe(&live[*index], &existing, snapshot, source)),

@@ -8,7 +8,7 @@ use tokio::time::sleep;
 
 use super::remains::needs_of_record;
 use super::wait::Goal;
-use super::{Session, Stop};
+use super::{Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
 use crate::api::history::deletion::{DeletionRecord, DeletionRecords};
 use crate::base::calendar::format_age;
@@ -24,7 +24,7 @@ use crate::operators::{DatabaseOperator, Undelete};
 /// How often to look whether the controller has closed the record of a database that has just gone.
 const CLOSING_ATTEMPTS: u32 = 6;
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     pub(super) async fn choose(&self) -> anyhow::Result<DatabaseRecord> {
         let (namespace, name) = &self.args.database;
         let mut deleted = Vec::new();
@@ -77,7 +77,7 @@ impl Session<'_> {
     async fn records(&self) -> anyhow::Result<Vec<DatabaseRecord>> {
         let (namespace, name) = &self.args.database;
         let failed = |error| anyhow!("failed to read the history: {error}");
-        let mut all = records::in_namespace(&self.client, namespace, Consistency::Latest)
+        let mut all = records::in_namespace(self.client, namespace, Consistency::Latest)
             .await
             .map_err(failed)?;
         all.retain(|record| [&record.name, &record.database].contains(&name));
@@ -158,7 +158,7 @@ impl Session<'_> {
                 break;
             }
             sleep(Duration::from_millis(400)).await;
-            if let Ok(Some(current)) = records::get(&self.client, &record.uid).await {
+            if let Ok(Some(current)) = records::get(self.client, &record.uid).await {
                 record = DatabaseRecord { backup: record.backup, ..current };
             }
         }

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::remains::{Remaining, Remains};
 use super::wait::Goal;
-use super::{Session, Stop};
+use super::{Stop, Undeleter};
 use crate::admit::database_record::pod_settings;
 use crate::api::history::database_record::DatabaseRecord;
 use crate::base::shell::shell_quote;
@@ -67,7 +67,7 @@ fn reading_pod(record: &DatabaseRecord) -> Option<Value> {
     pod["containers"][0].is_object().then_some(pod)
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     pub(super) async fn inspect(&self, remains: &Remains<'_>) -> anyhow::Result<()> {
         let record = remains.record;
         ensure!(

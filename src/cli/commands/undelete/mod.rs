@@ -17,21 +17,18 @@ mod inspect;
 #[cfg(test)]
 mod tests;
 
-use std::fmt;
-use std::io::{IsTerminal as _, Write};
+use std::io::Write;
 use std::time::Duration;
 
-use anyhow::{anyhow, ensure};
+use anyhow::anyhow;
 use clap::{Args, ValueEnum};
 
 use crate::base::calendar::parse_own_duration;
 use crate::base::object::{Object, ObjectRef};
-use crate::base::selector_text::is_dns_label;
 use crate::base::shell::shell_quote;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::inputs::session::{Session, Stop, parse_database};
 use crate::cli::terminal::Outcome;
-use crate::cli::terminal::sanitize::sanitize_text;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use plan::Plan;
 use successor::Successor;
@@ -40,7 +37,7 @@ use successor::Successor;
 #[derive(Debug, Clone, Args)]
 pub(crate) struct UndeleteArgs {
     /// The deleted database
-    #[arg(value_name = "NAMESPACE/NAME", value_parser = parse_name)]
+    #[arg(value_name = "NAMESPACE/NAME", value_parser = parse_database)]
     database: (String, String),
     #[command(flatten)]
     live: LiveClusterArgs,
@@ -73,55 +70,22 @@ enum Source {
     Backup,
 }
 
-fn parse_name(text: &str) -> Result<(String, String), &'static str> {
-    let parts = text
-        .split_once('/')
-        .filter(|(namespace, name)| is_dns_label(namespace) && name.split('.').all(is_dns_label));
-    parts
-        .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()))
-        .ok_or("expected NAMESPACE/NAME")
-}
-
-/// Says what the user has to do before the command can go on.
-#[derive(Debug)]
-struct Stop(Vec<String>);
-
-impl fmt::Display for Stop {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(&self.0.join("\n"))
-    }
-}
-
-impl std::error::Error for Stop {}
-
-struct Session<'s> {
-    args: &'s UndeleteArgs,
-    client: DynamicClient,
-    flags: ClusterFlags,
-    out: std::cell::RefCell<&'s mut dyn Write>,
+/// One run of the command.
+struct Undeleter<'u, 'o> {
+    args: &'u UndeleteArgs,
+    session: &'u Session<'o>,
+    client: &'u DynamicClient,
 }
 
 impl UndeleteArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        self.live.try_with_client(async |client| {
-            let session = Session {
-                args: self,
-                client: DynamicClient::new(client),
-                flags: ClusterFlags::of(&self.live),
-                out: (&mut *out as &mut dyn Write).into(),
-            };
-            match Box::pin(session.run()).await {
-                Ok(()) => Ok(Outcome::Fine),
-                Err(error) => {
-                    session.say(&format!("\n{}", error.downcast::<Stop>()?))?;
-                    Ok(Outcome::from_counts(1, 0))
-                }
-            }
+        Session::run(&self.live, out, async |session| {
+            Box::pin(Undeleter { args: self, session, client: &session.client }.run()).await
         })
     }
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     async fn run(&self) -> anyhow::Result<()> {
         let record = Box::pin(self.choose()).await?;
         let record = Box::pin(self.closed(record)).await?;
@@ -144,34 +108,21 @@ impl Session<'_> {
     }
 
     fn kubectl(&self, arguments: &str) -> String {
-        format!("  kubectl{} {}", self.flags, arguments.trim_start_matches("kubectl "))
+        format!("  kubectl{} {}", self.session.flags, arguments.trim_start_matches("kubectl "))
     }
 
     fn is_agreed(&self) -> anyhow::Result<bool> {
         if self.args.dry_run {
             return Ok(false);
         }
-        if self.args.yes {
-            return Ok(true);
+        if !self.args.yes {
+            self.session.ask()?;
         }
-        self.say("\nGo on? [y/N]")?;
-        let mut answer = String::new();
-        let length = std::io::stdin().read_line(&mut answer)?;
-        ensure!(
-            length > 0 || std::io::stdin().is_terminal(),
-            "no answer on standard input, and nothing was changed; specify --yes"
-        );
-        ensure!(
-            ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()),
-            Stop(vec!["Nothing was changed.".to_owned()])
-        );
         Ok(true)
     }
 
     fn say(&self, text: &str) -> anyhow::Result<()> {
-        let mut out = self.out.borrow_mut();
-        writeln!(out, "{}", sanitize_text(text))?;
-        Ok(out.flush()?)
+        self.session.say(text)
     }
 
     /// Returns this command for one deletion, with further options.
@@ -180,7 +131,10 @@ impl Session<'_> {
         let choice =
             if uid.is_empty() { String::new() } else { format!(" --uid {}", shell_quote(uid)) };
         let mode = if self.args.dry_run && options.is_empty() { " --dry-run" } else { "" };
-        format!("  firebreak undelete {namespace}/{name}{choice}{options}{mode}{}", self.flags)
+        format!(
+            "  firebreak undelete {namespace}/{name}{choice}{options}{mode}{}",
+            self.session.flags
+        )
     }
 
     /// Returns `None` also for a kind that firebreak cannot address.

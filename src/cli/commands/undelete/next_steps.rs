@@ -1,10 +1,11 @@
 //! The last lines of `undelete`: what is left to do until clients work again.
 
 use super::plan::{Plan, Starter, went_with_it};
-use super::{Session, Source};
+use super::{Source, Undeleter};
 use crate::base::gitops::Deployer;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
+use crate::cli::inputs::session::numbered;
 use crate::cluster::k8s::dynamic::{Consistency, kind_ref};
 use crate::guard::deletion::helm_rollback;
 use crate::model::assessment::{Start, split_ordinal};
@@ -23,7 +24,7 @@ fn rollback_step(plan: &Plan<'_>) -> Option<String> {
     ))
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     pub(super) async fn next_steps(&self, plan: &Plan<'_>) -> String {
         let record = plan.record;
         let name = format!("{}/{}", record.namespace, record.database);
@@ -72,11 +73,7 @@ impl Session<'_> {
         if plan.spare > 0 {
             steps.push(format!("Once you are sure, `firebreak backups --volumes {name}` says how to free its other volumes."));
         }
-        let numbered = steps
-            .iter()
-            .zip(1..)
-            .map(|(step, number)| format!("{number}. {}", step.replace('\n', "\n   ")));
-        format!("\n{heading} Left to do:\n{}", numbered.collect::<Vec<_>>().join("\n"))
+        format!("\n{heading} Left to do:\n{}", numbered(&steps))
     }
 
     /// A pod reads the variables from a Secret only when it starts.

@@ -7,7 +7,7 @@ use kube::api::{Api, ApiResource, DynamicObject, GroupVersionKind, ListParams};
 
 use super::plan::{Plan, Starter};
 use super::wait::is_going;
-use super::{Session, Source, Stop};
+use super::{Source, Stop, Undeleter};
 use crate::api::history::database_record::DatabaseRecord;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
@@ -17,7 +17,7 @@ use crate::guard::deletion::saved_file;
 use crate::model::inventory::{EngineFacts, Need, Purpose};
 use crate::operators::DatabaseOperator;
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     /// Returns those of the objects that do not exist, or are about to go. It reads no data of a Secret.
     pub(super) async fn missing(
         &self,

@@ -6,7 +6,7 @@ use anyhow::{bail, ensure};
 use serde_json::{Value, json};
 
 use super::remains::{Remaining, Remains, as_first};
-use super::{Session, Source, Stop};
+use super::{Source, Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, RemovedObject, objects};
 use crate::base::gitops::Deployer;
 use crate::base::object::Object;
@@ -64,7 +64,7 @@ impl<'p> Binding<'p> {
     }
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     pub(super) async fn plan<'p>(&self, remains: &'p Remains<'p>) -> anyhow::Result<Plan<'p>> {
         match self.source(remains).await? {
             Source::Volumes => self.plan_from_volumes(remains),

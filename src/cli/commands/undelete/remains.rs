@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Session;
+use super::Undeleter;
 use super::wait::is_going;
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
 use crate::base::object::Object;
@@ -75,7 +75,7 @@ impl Remaining<'_> {
     }
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     pub(super) async fn remains<'r>(
         &self,
         record: &'r DatabaseRecord,

@@ -9,7 +9,7 @@ use tokio::time::sleep;
 use super::plan::{HELM_RELEASE, Plan, Starter};
 use super::remains::Remaining;
 use super::wait::Goal;
-use super::{Session, Source};
+use super::{Source, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, objects};
 use crate::base::gitops::Deployer;
 use crate::base::object::{Object, ObjectRef};
@@ -89,7 +89,7 @@ fn primary_only(resource: &Object, plan: &Plan<'_>) -> Option<Value> {
     Some(json!({first.field: (first.only)(resource, &claims)}))
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     /// Creates an object once its predecessor is gone, unless it exists. Returns the one in the cluster.
     pub(super) async fn create(
         &self,

@@ -7,7 +7,7 @@ use anyhow::{anyhow, bail};
 use super::remains::{Remaining, Remains};
 use super::steps::is_ready;
 use super::wait::is_going;
-use super::{Session, Stop};
+use super::{Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, objects};
 use crate::base::gitops::{Deployer, FIELD_MANAGER};
 use crate::base::object::Object;
@@ -59,7 +59,7 @@ fn unbound_volumes<'r>(remains: &'r Remains<'r>) -> Option<Vec<&'r Remaining<'r>
     Some(needed.filter(|own| !own.is_claimed).collect())
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     /// Stops if another database has the name or the claims of the deleted one.
     pub(super) async fn successor<'r>(
         &self,

@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::bail;
 use tokio::time::{Instant, sleep};
 
-use super::{Session, Stop};
+use super::{Stop, Undeleter};
 use crate::api::history::database_record::DatabaseRecord;
 use crate::base::calendar::format_duration;
 use crate::base::object::{Object, ObjectRef};
@@ -63,7 +63,7 @@ pub(super) fn is_going(object: &Object, record: &DatabaseRecord) -> bool {
     object.is_terminating() || owners.any(|owner| owner["uid"] == record.uid)
 }
 
-impl Session<'_> {
+impl Undeleter<'_, '_> {
     /// Waits until an object, or its absence, meets a condition, and returns it.
     pub(super) async fn wait_for(
         &self,

@@ -19,8 +19,8 @@ use crate::model::inventory::UNCHECKED_ANNOTATION;
 use crate::run::advance::{DrillEffect, advance_drill};
 use crate::run::observed::{Observation, Observed};
 use crate::run::restore::diagnosis::failure_record;
+use crate::run::restore::failed_experiments;
 use crate::run::restore::warnings::checks_nothing;
-use crate::run::restore::{Scratch, failed_experiments};
 use crate::server::controller::queue::Requeue;
 
 impl Scheduler {
@@ -63,7 +63,7 @@ impl Scheduler {
             }
             Some(DrillEffect::Delete(objects)) => {
                 for object in objects.iter().rev() {
-                    self.delete_scratch(scratch_of(&loaded), object).await?;
+                    self.client.delete_scratch(scratch_of(&loaded), object).await?;
                 }
             }
             Some(DrillEffect::Nudge(object, patch)) => {
@@ -73,20 +73,6 @@ impl Scheduler {
             Some(DrillEffect::Create(_)) | None => {}
         }
         Ok(self.requeue_at(step.wake))
-    }
-
-    /// Deletes an object of a scratch instance.
-    pub(super) async fn delete_scratch(
-        &self,
-        scratch: Scratch<'_>,
-        object: &Object,
-    ) -> Result<(), ApiError> {
-        let it = object.reference();
-        if let Some(patch) = scratch.patch_before_deletion(object) {
-            self.client.patch(it, &patch).await?;
-        }
-        let uid = object.uid().unwrap_or_default();
-        self.client.delete(it, uid, None).await
     }
 
     /// Writes the RestoreTest. The database owns it, so that it outlives the run and the experiment.

@@ -3,38 +3,17 @@
 use std::io::ErrorKind;
 use std::net::IpAddr;
 
-use futures::future::{join, try_join_all};
+use futures::future::join;
 use serde_json::Value;
 use tokio::net::TcpStream;
 use tokio::time::timeout;
 
-use super::Scheduler;
 use super::evidence::CONNECT_TIMEOUT;
 use crate::base::object::Object;
-use crate::cluster::k8s::dynamic::{ApiError, Consistency, kind_ref};
 use crate::run::restore::Scratch;
 use crate::run::restore::network::{
-    BLOCKED_PORT, CLUSTER_PLUGIN_POLICIES, CONTROL_PORT, Direction, Isolation,
-    NAMESPACED_PLUGIN_POLICIES, NETWORK_POLICY, NamespacePolicies,
+    BLOCKED_PORT, CONTROL_PORT, Direction, Isolation, NamespacePolicies,
 };
-
-impl Scheduler {
-    /// Lists the policies of every API that may apply to an instance's pods.
-    pub(super) async fn all_network_policies(
-        &self,
-        namespace: &str,
-    ) -> Result<Vec<Object>, ApiError> {
-        let namespaced = NAMESPACED_PLUGIN_POLICIES.into_iter().chain([NETWORK_POLICY]);
-        let kinds = namespaced
-            .map(|kind| (kind, namespace))
-            .chain(CLUSTER_PLUGIN_POLICIES.map(|kind| (kind, "")));
-        let lists = kinds.map(|((group, version, kind), namespace)| async move {
-            let kind = kind_ref(group, version, kind, namespace);
-            self.client.list(&kind, "", Consistency::Latest).await
-        });
-        Ok(try_join_all(lists).await?.into_iter().flatten().collect())
-    }
-}
 
 /// Returns those of an instance's policies that widen another for one of its pods, and any news
 /// about its isolation. `is_verified` is whether an earlier call has returned `Enforced`.

@@ -1,37 +1,26 @@
 //! Gathers what the current phase of a restore drill depends on, from the API server.
 
-use futures::future::try_join_all;
 use jiff::Timestamp;
-use k8s_openapi::api::core::v1::{Event, Pod};
-use kube::Api;
-use kube::api::{ListParams, LogParams};
-use serde_json::Value;
 
 use super::drill_network::review_isolation;
 use super::{ReplicaRole, Scheduler};
 use crate::api::experiment::restore::{RestoreMethod, RestoreSource, RestoreSpec};
 use crate::api::experiment::status::{CheckOutcome, RunOutcome, RunPhase};
 use crate::api::restore_test::FAILURE_FIELDS;
-use crate::base::object::{Object, ObjectRef};
-use crate::cluster::k8s::dynamic::{ApiError, Consistency, kind_ref, with_timeout};
+use crate::base::object::ObjectRef;
+use crate::cluster::k8s::dynamic::ApiError;
 use crate::cluster::k8s::stored_runs::{LoadedRun, firebreak_ref};
 use crate::model::inventory::RESTORE_TEST;
 use crate::run::advance::DrillObserved;
 use crate::run::observed::{Member, ProbeResult};
+use crate::run::restore::Scratch;
 use crate::run::restore::checks::Answer;
 use crate::run::restore::diagnosis::diagnose;
-use crate::run::restore::network::{Direction, ISOLATION_CHECK, NETWORK_POLICY, NamespacePolicies};
+use crate::run::restore::network::{ISOLATION_CHECK, NETWORK_POLICY};
 use crate::run::restore::progress::{Instance, Progress};
 use crate::run::restore::reason::Ending;
-use crate::run::restore::{CLAIM, Kind, Scratch};
 use crate::run::sql_endpoint::SqlEndpoint;
 use crate::server::probes::RunProbes;
-
-const POD: Kind = ("", "v1", "Pod");
-
-/// Limits of the end of a log that is searched for the cause of a failure.
-const LOG_LINES: i64 = 500;
-const LOG_BYTES: i64 = 1 << 20;
 
 pub(super) fn scratch_of(loaded: &LoadedRun) -> Scratch<'_> {
     Scratch { namespace: &loaded.run.namespace, run: &loaded.run.name, uid: &loaded.run.uid }
@@ -61,14 +50,19 @@ impl Scheduler {
                 observed.prepared = Some(self.prepare(loaded, spec, 0).await?);
             }
             (RunPhase::Injecting | RunPhase::Active, Some(method)) => {
-                let mut instance = self.instance(scratch, method).await?;
-                instance.refusals = self.refusals(scratch, &instance).await?;
+                let mut instance = self
+                    .client
+                    .instance(scratch.namespace, &scratch.name(), method, &scratch.selector(method))
+                    .await?;
+                instance.refusals =
+                    self.client.refusals(scratch.namespace, &scratch.name(), &instance).await?;
                 instance.diagnosis = self.diagnosis(scratch, &instance).await;
                 if is_leader {
                     let is_verified = status.checks.iter().any(|check| {
                         check.name == ISOLATION_CHECK && check.result == CheckOutcome::Good
                     });
-                    let policies = self.list(NETWORK_POLICY, scratch, "").await?;
+                    let policies =
+                        self.client.list_in(NETWORK_POLICY, scratch.namespace, "").await?;
                     (observed.widening, observed.isolation) =
                         review_isolation(scratch, &policies, &instance.pods, is_verified).await;
                 }
@@ -109,7 +103,7 @@ impl Scheduler {
         scratch: Scratch<'_>,
         method: Option<RestoreMethod>,
     ) -> Result<DrillObserved, ApiError> {
-        let instance = match self.remains(scratch, method).await {
+        let instance = match self.client.remains_of_scratch(scratch, method).await {
             Err(error) if error.has_code(403) => {
                 return Ok(DrillObserved { is_forbidden: true, ..DrillObserved::default() });
             }
@@ -121,52 +115,6 @@ impl Scheduler {
             instance,
             ..DrillObserved::default()
         })
-    }
-
-    pub(super) async fn list(
-        &self,
-        (group, version, kind): Kind,
-        scratch: Scratch<'_>,
-        labels: &str,
-    ) -> Result<Vec<Object>, ApiError> {
-        let kind = kind_ref(group, version, kind, scratch.namespace);
-        self.client.list(&kind, labels, Consistency::Latest).await
-    }
-
-    async fn instance(
-        &self,
-        scratch: Scratch<'_>,
-        method: RestoreMethod,
-    ) -> Result<Instance, ApiError> {
-        let references: Vec<_> = method.kinds().iter().map(|it| scratch.reference(*it)).collect();
-        let objects = try_join_all(references.iter().map(|it| self.client.get(it))).await?;
-        Ok(Instance {
-            objects: objects.into_iter().flatten().collect(),
-            pods: self.list(POD, scratch, &scratch.selector(method)).await?,
-            ..Instance::default()
-        })
-    }
-
-    /// Lists what is left of an instance. Without a recorded method, it may be of any.
-    async fn remains(
-        &self,
-        scratch: Scratch<'_>,
-        recorded: Option<RestoreMethod>,
-    ) -> Result<Instance, ApiError> {
-        let mut remains = Instance::default();
-        for method in RestoreMethod::all().filter(|method| recorded.is_none_or(|of| of == *method))
-        {
-            let found = self.instance(scratch, method).await?;
-            remains.objects.extend(found.objects);
-            remains.pods.extend(found.pods);
-            let claims = self.list(CLAIM, scratch, &scratch.selector(method)).await?;
-            remains.claims.extend(claims);
-        }
-        let all = &self.list(NETWORK_POLICY, scratch, "").await?;
-        let policies =
-            Direction::BOTH.map(|direction| NamespacePolicies { scratch, all }.own(direction));
-        remains.policies = policies.into_iter().flatten().cloned().collect();
-        Ok(remains)
     }
 
     fn retained_volumes(&self, instance: &Instance) -> Vec<String> {
@@ -193,56 +141,7 @@ impl Scheduler {
     /// Reads why the restore failed from the logs of its containers.
     async fn diagnosis(&self, scratch: Scratch<'_>, instance: &Instance) -> Option<Ending> {
         let (pod, containers) = instance.suspect((self.now)())?;
-        let pods: Api<Pod> = Api::namespaced(self.client.client(), scratch.namespace);
-        let mut logs = String::new();
-        for container in containers {
-            let params = LogParams {
-                container: Some(container.to_owned()),
-                tail_lines: Some(LOG_LINES),
-                limit_bytes: Some(LOG_BYTES),
-                ..LogParams::default()
-            };
-            match with_timeout(pods.logs(pod, &params)).await {
-                Ok(log) => logs.push_str(&log),
-                Err(error) => {
-                    tracing::warn!(namespace = scratch.namespace, pod, container, %error, "failed to get the log of a scratch Pod");
-                }
-            }
-        }
-        diagnose(&logs)
-    }
-
-    /// Lists why controllers failed to create the instance's pods, if it has none that runs. A
-    /// refusal from before the latest pod was created has been overcome.
-    async fn refusals(
-        &self,
-        scratch: Scratch<'_>,
-        instance: &Instance,
-    ) -> Result<Vec<(Timestamp, String)>, ApiError> {
-        let has_ended = |it: &Object| {
-            let phase = it.at(&["status", "phase"]).and_then(Value::as_str);
-            matches!(phase, Some("Succeeded" | "Failed"))
-        };
-        if instance.objects.is_empty() || !instance.pods.iter().all(has_ended) {
-            return Ok(Vec::new());
-        }
-        let events: Api<Event> = Api::namespaced(self.client.client(), scratch.namespace);
-        let params = ListParams::default().fields("reason=FailedCreate");
-        let events = match with_timeout(events.list(&params)).await {
-            // A restore that has started continues without the role.
-            Err(error) if error.has_code(403) => Vec::new(),
-            events => events?.items,
-        };
-        let latest_pod =
-            instance.pods.iter().filter_map(crate::cluster::k8s::stored_runs::created).max();
-        let name = scratch.name();
-        let refusal = |event: Event| {
-            let since = event.first_timestamp?.0;
-            let is_current =
-                event.involved_object.name?.contains(&name) && Some(since) > latest_pod;
-            Some((since, event.message?)).filter(|_| is_current)
-        };
-        Ok(events.into_iter().filter_map(refusal).collect())
+        diagnose(&self.client.logs(scratch.namespace, pod, &containers).await)
     }
 
     fn answers(

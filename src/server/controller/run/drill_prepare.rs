@@ -1,7 +1,5 @@
 //! Builds the objects of a drill's scratch instance, and checks that the API server would admit them.
 
-use std::collections::BTreeSet;
-
 use futures::future::try_join_all;
 use jiff::Timestamp;
 use serde_json::Value;
@@ -12,15 +10,14 @@ use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::restore::{RestoreMethod, RestoreSource, RestoreSpec, RestoreStatus};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::{ApiError, named_ref};
+use crate::cluster::k8s::scratch::SERVICE;
 use crate::cluster::k8s::stored_runs::LoadedRun;
 use crate::model::assessment::{Archive, Assessment};
-use crate::model::inventory::{DatabaseIdentity, Inventory};
+use crate::model::inventory::DatabaseIdentity;
 use crate::run::restore::network::Isolation;
 use crate::run::restore::reason::{DENIED, Ending, TARGET_NOT_FOUND, UNSUPPORTED};
-use crate::run::restore::{Kind, Manifests, Restore, Source};
+use crate::run::restore::{Manifests, Restore, Source, database_ports};
 use crate::run::target;
-
-const SERVICE: Kind = ("", "v1", "Service");
 
 /// Hint appended to the error when the ServiceAccount may not create a scratch instance.
 const RBAC_HINT: &str =
@@ -101,7 +98,7 @@ impl Scheduler {
             }
         }
         let backups = match method.backup_kind() {
-            Some(kind) => self.list(kind, scratch, "").await?,
+            Some(kind) => self.client.list_in(kind, scratch.namespace, "").await?,
             None => Vec::new(),
         };
         let started = loaded.run.status.restore.as_ref().map(|it| it.started_at.0);
@@ -109,14 +106,15 @@ impl Scheduler {
         let restore = Restore {
             scratch,
             spec,
+            backup: None,
             source: Source {
                 name: &group.name,
                 resource: resource.as_ref().map_or(&Value::Null, Object::value),
                 members: group.members.iter().map(|id| inventory.pod(*id)).collect(),
                 never_backed_up: database.is_some_and(Assessment::has_nothing_to_restore),
                 backups: &backups,
-                services: &self.list(SERVICE, scratch, "").await?,
-                network_policies: &self.all_network_policies(scratch.namespace).await?,
+                services: &self.client.list_in(SERVICE, scratch.namespace, "").await?,
+                network_policies: &self.client.all_network_policies(scratch.namespace).await?,
                 database_ports: database_ports(&inventory),
             },
             started_at: started.unwrap_or(now),
@@ -139,16 +137,6 @@ fn backup_time(database: Assessment<'_>, method: RestoreMethod) -> Option<Timest
     }
     let mut points = database.backups().map(|backup| backup.point);
     Some(points.find(|point| point.source.is_operators())?.time)
-}
-
-fn database_ports(inventory: &Inventory) -> BTreeSet<u32> {
-    inventory
-        .groups()
-        .filter(|(_, group)| group.database.is_some())
-        .flat_map(|(_, group)| &group.members)
-        .flat_map(|member| &inventory.pod(*member).ports)
-        .map(|port| port.number)
-        .collect()
 }
 
 fn first_status(

@@ -120,7 +120,7 @@ impl Scheduler {
     /// Deletes an object of a scratch instance. Without the role for that, deletes the run that owns
     /// it, so that the garbage collector does.
     async fn sweep_scratch(&self, scratch: Scratch<'_>, object: &Object) -> Result<(), ApiError> {
-        match self.delete_scratch(scratch, object).await {
+        match self.client.delete_scratch(scratch, object).await {
             Err(forbidden) if forbidden.lacks_permission() && !object.is_terminating() => {
                 let run = firebreak_ref(RUN_KIND, scratch.namespace, scratch.run);
                 self.client.delete(&run, scratch.uid, None).await

@@ -95,13 +95,17 @@ class Expendable(WithReplicaCluster):
 class MySQL(Stack):
     database = "mysql"
     client_target = ("mariadb", "mysql-primary")
+    bucket = storage.BUCKET.replace("/backups", "/mysql-backups")
 
     def __init__(self, cluster: Cluster) -> None:
         super().__init__(cluster, "StatefulSet", "statefulsets")
 
     def deploy(self) -> None:
-        bucket = storage.BUCKET.replace("/backups", "/mysql-backups")
-        self.cluster.kubectl("replace", f"--raw={bucket}", "--validate=false", "--filename=-")
+        self.create()
+        self.create_probe_user("M02")
+
+    def create(self) -> None:
+        self.cluster.kubectl("replace", f"--raw={self.bucket}", "--validate=false", "--filename=-")
         self.apply_template("mysql", hour=(datetime.now(UTC).hour + 12) % 24)
         self.apply_template("mysql-member", role="primary", source="")
         self.apply_template("mysql-member", role="secondary", source="mysql-primary")
@@ -109,9 +113,11 @@ class MySQL(Stack):
         self.settle()
         self.query("CREATE USER app IDENTIFIED WITH mysql_native_password BY 'app'; GRANT ALL ON app.* TO app")
         self.query(f"CREATE TABLE client_writes (id int PRIMARY KEY); {ORDERS}")
-        self.kubectl("create", "job", "first", "--from=cronjob/mysql-backup")
-        self.kubectl("wait", "--for=condition=Complete", "job/first", "--timeout=3m")
-        self.create_probe_user("M02")
+        self.dump("first")
+
+    def dump(self, job: str) -> None:
+        self.kubectl("create", "job", job, "--from=cronjob/mysql-backup")
+        self.kubectl("wait", "--for=condition=Complete", f"job/{job}", "--timeout=3m")
 
     def query(self, statement: str) -> list[str]:
         return self.kubectl(

@@ -1,0 +1,201 @@
+//! Creates the objects of a plan, and follows the restore until it has ended.
+
+use std::collections::BTreeSet;
+use std::time::Duration;
+
+use anyhow::{anyhow, bail, ensure};
+use jiff::Timestamp;
+use tokio::time::{Instant, sleep};
+
+use super::Restorer;
+use super::plan::Plan;
+use super::queries::Server;
+use super::target::{Target, show_time};
+use crate::base::calendar::{format_duration, format_measured};
+use crate::base::object::Object;
+use crate::cli::inputs::session::Stop;
+use crate::cluster::k8s::dynamic::ApiError;
+use crate::run::restore::copy::RESTORED_FROM;
+use crate::run::restore::diagnosis::{diagnose, last_transaction};
+use crate::run::restore::fields::items;
+use crate::run::restore::progress::{Instance, Progress};
+use crate::run::restore::reason::{DENIED, Ending, PAST_POINT_IN_TIME, RESTORE_TIMED_OUT};
+
+const POLL_INTERVAL: Duration = Duration::from_secs(1);
+
+pub(super) struct Restored {
+    /// `None` for a Job without a server.
+    pub(super) server: Option<Server>,
+    pub(super) took: Duration,
+    pub(super) last_transaction: Option<Timestamp>,
+}
+
+pub(super) struct Failure {
+    pub(super) ending: Ending,
+    pub(super) last_transaction: Option<Timestamp>,
+}
+
+/// What the logs of the restore have shown so far. An operator deletes its Job soon after the end.
+#[derive(Default)]
+struct Logs {
+    read_pods: BTreeSet<String>,
+    last_transaction: Option<Timestamp>,
+}
+
+impl Restorer<'_, '_> {
+    async fn observe(&self, plan: &Plan, logs: &mut Logs) -> Result<Instance, ApiError> {
+        let client = &self.session.client;
+        let mut instance =
+            client.instance(self.namespace, &plan.name, plan.method, &plan.selector).await?;
+        instance.refusals = client.refusals(self.namespace, &plan.name, &instance).await?;
+        if let Some((pod, containers)) = instance.suspect(Timestamp::now()) {
+            let log = client.logs(self.namespace, pod, &containers).await;
+            instance.diagnosis = diagnose(&log);
+            logs.last_transaction = last_transaction(&log).or(logs.last_transaction);
+        }
+        for pod in instance.pods.iter().filter(|pod| pod.value()["status"]["phase"] == "Succeeded")
+        {
+            let name = &pod.reference().name;
+            if logs.read_pods.insert(name.clone()) {
+                let containers = items(&pod.value()["spec"]["containers"]);
+                let containers: Vec<&str> =
+                    containers.filter_map(|own| own["name"].as_str()).collect();
+                let log = client.logs(self.namespace, name, &containers).await;
+                logs.last_transaction = last_transaction(&log).or(logs.last_transaction);
+            }
+        }
+        Ok(instance)
+    }
+
+    /// Creates an object, unless an earlier run has.
+    pub(super) async fn create(&self, object: &Object) -> Result<(), ApiError> {
+        match self.session.client.create(object, false).await {
+            Err(error) if !error.is_conflict() => Err(error),
+            Ok(_) | Err(_) => Ok(()),
+        }
+    }
+
+    /// Creates the next object of a plan. The NetworkPolicies come before the first pod.
+    async fn create_next(
+        &self,
+        plan: &Plan,
+        existing: usize,
+    ) -> anyhow::Result<Result<(), Ending>> {
+        let policies = if existing == 0 { plan.manifests.policies.as_slice() } else { &[] };
+        for policy in policies {
+            if let Err(error) = self.create(policy).await {
+                self.session.say(&format!("No NetworkPolicy isolates the copy: {error}"))?;
+                break;
+            }
+        }
+        let object = &plan.manifests.objects[existing];
+        match self.create(object).await {
+            Ok(()) => self.session.say(&format!("created {}", object.reference())).map(Ok),
+            Err(error) if error.is_permanent() => Ok(Err(Ending::new(DENIED, error.to_string()))),
+            Err(error) => Err(anyhow!("failed to create {}: {error}", object.reference())),
+        }
+    }
+
+    /// Stops unless a database that has the name of the plan is from an earlier run of it.
+    fn require_own(&self, plan: &Plan, present: &Object) -> anyhow::Result<()> {
+        let reference = present.reference();
+        ensure!(
+            present.annotation(RESTORED_FROM) == Some(&plan.origin),
+            "{reference} exists, and is not from this restore; choose another name"
+        );
+        ensure!(
+            !present.is_terminating(),
+            "{reference} is being deleted; run this again once it is gone"
+        );
+        let created = present.value()["metadata"]["creationTimestamp"].as_str().unwrap_or_default();
+        self.session.say(&format!(
+            "An earlier run created {reference} at {created}, and this one continues with that."
+        ))?;
+        if plan.target == Target::Latest {
+            self.session
+                .say("It lacks what was archived after its restore. For that, discard it first.")?;
+        }
+        Ok(())
+    }
+
+    pub(super) async fn follow(&self, plan: &Plan) -> anyhow::Result<Result<Restored, Failure>> {
+        let started = Instant::now();
+        let mut logs = Logs::default();
+        if let Some(present) = self.observe(plan, &mut logs).await?.objects.first() {
+            self.require_own(plan, present)?;
+        }
+        if self.args.drill.is_none() {
+            let again = self.command(&self.args.database.1, &plan.options);
+            self.session.say(&format!(
+                "\nIf this is interrupted, the restore goes on. To follow it again:\n{again}"
+            ))?;
+        }
+        let timeout = plan.spec.timeout.map_or(self.args.timeout, |own| own.0);
+        let mut shown = String::new();
+        let mut was_created = false;
+        let ending = loop {
+            let progress = match self.observe(plan, &mut logs).await {
+                Ok(instance) if was_created && instance.objects.is_empty() => {
+                    bail!(Stop(vec![format!("{} was deleted before it was restored.", plan.name)]))
+                }
+                Ok(instance) => (
+                    instance.progress(plan.method, &plan.spec, Timestamp::now()),
+                    instance.objects.len(),
+                ),
+                Err(error) if error.is_permanent() => {
+                    bail!("failed to follow the restore: {error}")
+                }
+                Err(error) => (Progress::Waiting(format!("failed to read its state: {error}")), 0),
+            };
+            match progress {
+                (Progress::NeedsObject, existing) => {
+                    match self.create_next(plan, existing).await? {
+                        Ok(()) => was_created = true,
+                        Err(ending) => break ending,
+                    }
+                }
+                (Progress::Waiting(state), _) if started.elapsed() > timeout => {
+                    let message =
+                        format!("it has not finished after {}: {state}", format_duration(timeout));
+                    break Ending::new(RESTORE_TIMED_OUT, message);
+                }
+                (Progress::Waiting(state), _) => {
+                    if state != shown {
+                        let elapsed =
+                            format_measured(Duration::from_secs(started.elapsed().as_secs()));
+                        self.session.say(&format!("{elapsed:>6}  {state}"))?;
+                        shown = state;
+                    }
+                }
+                (Progress::Up { server, .. }, _) => {
+                    let server = server.map(|own| Server {
+                        pod: own.name,
+                        container: own.container,
+                        is_postgres: plan.is_postgres,
+                    });
+                    match (&plan.target, logs.last_transaction) {
+                        (Target::Time(time), Some(last)) if last > *time => {
+                            break Ending::new(
+                                PAST_POINT_IN_TIME,
+                                format!(
+                                    "it replayed a later transaction, from {}",
+                                    show_time(last)
+                                ),
+                            );
+                        }
+                        (_, last_transaction) => {
+                            return Ok(Ok(Restored {
+                                server,
+                                took: started.elapsed(),
+                                last_transaction,
+                            }));
+                        }
+                    }
+                }
+                (Progress::Ended(ending), _) => break ending,
+            }
+            sleep(POLL_INTERVAL).await;
+        };
+        Ok(Err(Failure { ending, last_transaction: logs.last_transaction }))
+    }
+}

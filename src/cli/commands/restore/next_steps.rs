@@ -1,0 +1,195 @@
+//! The last lines of `restore`: what to do with the copy, or after a failure.
+
+use std::time::Duration;
+
+use anyhow::anyhow;
+use jiff::Timestamp;
+
+use super::Restorer;
+use super::follow::{Failure, Restored};
+use super::original::Original;
+use super::plan::Plan;
+use super::queries::Server;
+use super::target::{Target, show_time};
+use crate::base::calendar::format_measured;
+use crate::base::shell::shell_quote;
+use crate::cli::inputs::session::numbered;
+use crate::run::restore::Scratch;
+use crate::run::restore::reason::{DENIED, POINT_IN_TIME_NOT_REACHED, RESTORE_TIMED_OUT};
+use crate::run::supervise::stop::kubectl_name;
+
+impl Restored {
+    pub(super) fn describe_end(&self) -> String {
+        match self.last_transaction {
+            Some(time) => format!("The last transaction in it is from {}.", show_time(time)),
+            None => "The log of the restore names no transaction that was replayed on the backup."
+                .to_owned(),
+        }
+    }
+}
+
+impl Restorer<'_, '_> {
+    pub(super) async fn next_steps(
+        &self,
+        original: &Original<'_>,
+        plan: &Plan,
+        restored: &Restored,
+    ) -> anyhow::Result<String> {
+        let (namespace, name) = (self.namespace, &plan.name);
+        let mut steps = Vec::new();
+        if let Some(server) = &restored.server {
+            let database = self
+                .largest_database(server)
+                .await
+                .as_deref()
+                .map_or("DATABASE".to_owned(), shell_quote);
+            let client = if server.is_postgres { "psql" } else { "mysql" };
+            steps.push(format!(
+                "To look at it:\n  {} {database}",
+                self.exec_command(server, " -it", client)
+            ));
+            if self.args.new_database.is_none() {
+                steps.extend(self.copying_step(original, server, &database).await);
+            }
+        }
+        if self.args.new_database.is_some() {
+            for schedule in &plan.schedules {
+                self.create(schedule).await.map_err(|error| {
+                    anyhow!("failed to create {}: {error}", schedule.reference())
+                })?;
+            }
+            steps.push(format!(
+                "Point the clients, and any pooler, at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
+            ));
+            steps.push(format!(
+                "Check that `firebreak backups {namespace}/{name}` shows a backup and a schedule."
+            ));
+            steps.push(format!(
+                "Put its manifest where you keep that of {}, which you can delete once you are sure:\n  kubectl{} get {} --output yaml",
+                original.name(),
+                self.session.flags,
+                kubectl_name(plan.manifests.objects[0].reference())
+            ));
+        } else {
+            if plan.method.drill().is_some_and(|drill| drill.replacement.is_some()) {
+                let options = format!(
+                    "{} --new-database {}-restored",
+                    plan.target.options(),
+                    original.name()
+                );
+                steps.push(format!(
+                    "To make this data the database, with all members and backups of its own, restore it under a real name:\n{}",
+                    self.command(original.name(), &options)
+                ));
+            }
+            steps.push(format!(
+                "It stays, without backups, until you discard it:\n{}",
+                self.command(name, "--discard")
+            ));
+        }
+        Ok(format!(
+            "\n{namespace}/{name} is ready after {}. It has {} {}.\n{}\n{}",
+            format_measured(Duration::from_secs(restored.took.as_secs())),
+            original.name(),
+            plan.target.describe(),
+            restored.describe_end(),
+            numbered(&steps)
+        ))
+    }
+
+    /// Neither command replaces a table that exists.
+    async fn copying_step(
+        &self,
+        original: &Original<'_>,
+        copy: &Server,
+        database: &str,
+    ) -> Option<String> {
+        let primary = original.primary()?;
+        let (dump, load) = if copy.is_postgres {
+            (
+                format!("{} --table TABLE {database}", self.exec_command(copy, "", "pg_dump")),
+                format!(
+                    "{} --single-transaction --set ON_ERROR_STOP=1 --file - {database}",
+                    self.exec_command(&primary, " -i", "psql")
+                ),
+            )
+        } else {
+            // A dump of one database does not have its name.
+            let has_other_name = original.drill.job.is_some() && database == "restored";
+            let target = if has_other_name {
+                self.largest_database(&primary)
+                    .await
+                    .as_deref()
+                    .map_or("DATABASE".to_owned(), shell_quote)
+            } else {
+                database.to_owned()
+            };
+            (
+                format!(
+                    "{} --skip-add-drop-table --set-gtid-purged=OFF {database} TABLE",
+                    self.exec_command(copy, "", "mysqldump")
+                ),
+                format!("{} {target}", self.exec_command(&primary, " -i", "mysql")),
+            )
+        };
+        Some(format!(
+            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name:\n  {dump} | {load}"
+        ))
+    }
+
+    /// Discards a copy that has failed, and returns the lines that say why.
+    pub(super) async fn give_up(
+        &self,
+        original: &Original<'_>,
+        plan: &Plan,
+        failure: &Failure,
+    ) -> anyhow::Result<Vec<String>> {
+        let Failure { ending, last_transaction } = failure;
+        let mut lines =
+            vec![format!("{} was not restored: {}.", original.database.group, ending.message)];
+        if ending.reason == RESTORE_TIMED_OUT {
+            lines.push(format!(
+                "It goes on. To follow it again:\n{}",
+                self.command(original.name(), &plan.options)
+            ));
+            return Ok(lines);
+        }
+        if self.args.new_database.is_none() {
+            self.discard(
+                Scratch { namespace: self.namespace, run: "", uid: &plan.id },
+                plan.method,
+            )
+            .await?;
+        } else if ending.reason != DENIED {
+            // firebreak deletes no real database, not even one that it has just created.
+            let resource = kubectl_name(plan.manifests.objects[0].reference());
+            lines.push(format!(
+                "Before you try again, delete it:\n  kubectl{} delete {resource}",
+                self.session.flags
+            ));
+        }
+        if ending.reason != POINT_IN_TIME_NOT_REACHED {
+            return Ok(lines);
+        }
+        if let Some(primary) = original.primary() {
+            lines.push(
+                "This archives a later transaction, and changes no data. Then restore again:"
+                    .to_owned(),
+            );
+            lines.extend([
+                self.archiving_command(&primary),
+                self.command(original.name(), &plan.options),
+            ]);
+        }
+        if let Some(last) =
+            last_transaction.and_then(|last| Timestamp::from_second(last.as_second()).ok())
+        {
+            lines.push(format!(
+                "The log could be replayed up to {}. For all of that:",
+                show_time(last)
+            ));
+            lines.push(self.command(original.name(), &self.options_for(&Target::Latest)));
+        }
+        Ok(lines)
+    }
+}

@@ -1,0 +1,95 @@
+//! What the commands that change a cluster step by step have in common: a client, a dialogue, and a way to stop.
+
+use std::cell::RefCell;
+use std::fmt;
+use std::io::{IsTerminal as _, Write};
+
+use anyhow::ensure;
+
+use super::kubectl::ClusterFlags;
+use super::live::LiveClusterArgs;
+use crate::base::selector_text::is_dns_label;
+use crate::cli::terminal::Outcome;
+use crate::cli::terminal::sanitize::sanitize_text;
+use crate::cluster::k8s::dynamic::DynamicClient;
+
+/// Parses `NAMESPACE/NAME`.
+pub(crate) fn parse_database(text: &str) -> Result<(String, String), &'static str> {
+    let parts = text
+        .split_once('/')
+        .filter(|(namespace, name)| is_dns_label(namespace) && name.split('.').all(is_dns_label));
+    parts
+        .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()))
+        .ok_or("expected NAMESPACE/NAME")
+}
+
+/// Says what the user has to do before the command can go on. The command then exits with 1.
+#[derive(Debug)]
+pub(crate) struct Stop(pub(crate) Vec<String>);
+
+impl fmt::Display for Stop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.0.join("\n"))
+    }
+}
+
+impl std::error::Error for Stop {}
+
+pub(crate) struct Session<'s> {
+    pub(crate) client: DynamicClient,
+    pub(crate) flags: ClusterFlags,
+    out: RefCell<&'s mut dyn Write>,
+}
+
+impl Session<'_> {
+    /// Runs a command, and prints why it has stopped, if it has.
+    pub(crate) fn run(
+        live: &LiveClusterArgs,
+        out: &mut dyn Write,
+        command: impl AsyncFnOnce(&Session<'_>) -> anyhow::Result<()>,
+    ) -> anyhow::Result<Outcome> {
+        live.try_with_client(async |client| {
+            let session = Session {
+                client: DynamicClient::new(client),
+                flags: ClusterFlags::of(live),
+                out: RefCell::new(&mut *out),
+            };
+            match command(&session).await {
+                Ok(()) => Ok(Outcome::Fine),
+                Err(error) => {
+                    session.say(&format!("\n{}", error.downcast::<Stop>()?))?;
+                    Ok(Outcome::from_counts(1, 0))
+                }
+            }
+        })
+    }
+
+    pub(crate) fn say(&self, text: &str) -> anyhow::Result<()> {
+        let mut out = self.out.borrow_mut();
+        writeln!(out, "{}", sanitize_text(text))?;
+        Ok(out.flush()?)
+    }
+
+    /// Stops unless the user agrees to go on.
+    pub(crate) fn ask(&self) -> anyhow::Result<()> {
+        self.say("\nGo on? [y/N]")?;
+        let mut answer = String::new();
+        let length = std::io::stdin().read_line(&mut answer)?;
+        ensure!(
+            length > 0 || std::io::stdin().is_terminal(),
+            "no answer on standard input, and nothing was changed; specify --yes"
+        );
+        ensure!(
+            ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()),
+            Stop(vec!["Nothing was changed.".to_owned()])
+        );
+        Ok(())
+    }
+}
+
+/// Returns steps as a numbered list.
+pub(crate) fn numbered(steps: &[String]) -> String {
+    let line =
+        |(step, number): (&String, u32)| format!("{number}. {}", step.replace('\n', "\n   "));
+    steps.iter().zip(1..).map(line).collect::<Vec<_>>().join("\n")
+}

@@ -1,0 +1,33 @@
+//! The copies that `firebreak restore` leaves beside a database.
+
+use super::Scratch;
+use crate::base::object::Object;
+use crate::model::inventory::{RESTORE_DRILL_LABEL, is_scratch_name};
+use crate::run::pin::RUN_LABEL;
+
+/// Annotation that names the source of a restored database and its time or backup, as `orders at TIME`.
+pub(crate) const RESTORED_FROM: &str = "firebreak.dev/restored-from";
+
+/// Returns the ID of a restore. The same request has the same ID, so a second run finds the copy of the first.
+pub(crate) fn id_of(request: &str) -> String {
+    // FNV-1a, which unlike the standard hasher is the same in every release.
+    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
+    format!("{:016x}", request.bytes().fold(0xcbf2_9ce4_8422_2325, mix))
+}
+
+impl<'a> Scratch<'a> {
+    /// Returns the copy that an object is. Anyone can set its label and annotation, but a database cannot be renamed.
+    pub(crate) fn of_copy(object: &'a Object) -> Option<Self> {
+        let reference = object.reference();
+        let copy = Self {
+            namespace: &reference.namespace,
+            run: "",
+            uid: object.label(RESTORE_DRILL_LABEL)?,
+        };
+        let is_copy = is_scratch_name(&reference.name)
+            && reference.name == copy.name()
+            && object.annotation(RESTORED_FROM).is_some()
+            && object.label(RUN_LABEL).is_none();
+        is_copy.then_some(copy)
+    }
+}

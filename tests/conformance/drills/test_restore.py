@@ -1,0 +1,156 @@
+"""`firebreak restore` with the real operators, by its printed commands. A client and the bucket are the witnesses."""
+
+import json
+import re
+import time
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+
+from conformance.cluster import S3, Cluster
+from conformance.drills import storage
+from conformance.drills.drill import LEFTOVER_KINDS
+from conformance.drills.source import OPERATORS, ROWS, Source
+from harness.advice import COMMAND, Shell
+from harness.system import until
+
+# Prints each row, when it was sent, and when it was acknowledged.
+CLIENT = """
+trap exit TERM
+until psql -qc 'CREATE TABLE IF NOT EXISTS beats (id int)'; do sleep 1; done 2>/dev/null
+while sleep 0.5; do
+  sent=$EPOCHREALTIME
+  psql -qc "INSERT INTO beats VALUES ($((++id)))" && echo "$id $sent $EPOCHREALTIME"
+done
+"""
+
+
+class Original(Source):
+    @property
+    def restore(self) -> str:
+        return f"firebreak restore {self.namespace.name}/source"
+
+    def start_client(self) -> None:
+        operator = self.operator
+        self.sql(f"GRANT CREATE ON SCHEMA public TO {operator.database}")
+        login = {"name": "PGPASSWORD", "valueFrom": {"secretKeyRef": {"name": operator.secret, "key": "password"}}}
+        settings = {"PGHOST": operator.service, "PGUSER": operator.database}
+        environment = [login, *({"name": name, "value": value} for name, value in settings.items())]
+        client = {"name": "client", "image": "postgres:e2e", "command": ["bash", "-c", CLIENT], "env": environment}
+        pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "client"}, "spec": {"containers": [client]}}
+        self.namespace.kubectl("create", "--filename=-", stdin=json.dumps(pod))
+        until("the client to write", lambda: len(self.writes()) > 3)
+
+    def writes(self) -> list[list[float]]:
+        """Fails if the client has printed an error."""
+        return [list(map(float, line.split())) for line in self.namespace.kubectl("logs", "client").splitlines()]
+
+    def assert_rows_up_to(self, moment: int, cluster: str) -> None:
+        rows = set(map(float, self.psql(cluster, "-Atc", "TABLE beats", self.operator.database).split()))
+        writes = self.writes()
+        assert {row for row, _, acknowledged in writes if acknowledged < moment} <= rows
+        later = {row for row, sent, _ in writes if sent > moment}
+        assert later
+        assert not later & rows
+
+    def assert_no_copy(self) -> None:
+        listing = ["get", f"{self.operator.resource},{LEFTOVER_KINDS}", "--output=name"]
+        until("the copy to be gone", lambda: "/restore-" not in self.namespace.kubectl(*listing), timeout=20)
+        storage.empty_released_volumes(self.namespace.cluster)
+
+
+@pytest.fixture(scope="module")
+def guarded(with_storage: Cluster) -> Iterator[Cluster]:
+    with with_storage.fully_guarded(edition=True):
+        yield with_storage
+
+
+@pytest.fixture(
+    scope="module", params=[pytest.param(it, id=it.name, marks=pytest.mark.tools(it.tool, S3)) for it in OPERATORS]
+)
+def original(request: pytest.FixtureRequest, guarded: Cluster) -> Iterator[Original]:
+    if request.param.tool not in guarded.versions():
+        pytest.skip(f"not installed: {request.param.tool}")
+    original = Original(guarded, request.param)
+    original.start_client()
+    yield original
+    name = original.namespace.name
+    guarded.kubectl("annotate", "namespace", name, "firebreak.dev/confirm-deletion=source,source-restored,peer")
+    guarded.kubectl("delete", "namespace", name, "--wait=false")
+
+
+@pytest.fixture
+def shell(cluster: Cluster, tmp_path: Path) -> Shell:
+    return Shell(cluster.enter, tmp_path)
+
+
+def printed(output: str, containing: str) -> str:
+    *_, command = (command for command in COMMAND.findall(output) if containing in command)
+    return str(command)
+
+
+def test_dropped_table_comes_back_by_the_printed_steps(original: Original, shell: Shell) -> None:
+    assert "can be restored to any time" in shell.run(original.restore)
+    original.archive()
+    time.sleep(3)
+    moment = int(time.time())
+    time.sleep(1)
+    original.sql("DROP TABLE orders")
+    refusal = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes", exit_code=1)
+    assert "not archived" in refusal
+    shell.follow(refusal, "kubectl")
+    output = shell.run(f"{printed(refusal, 'firebreak restore')} --yes")
+
+    [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
+    original.assert_rows_up_to(moment, copy)
+    [last] = re.findall(r"The last transaction in it is from (.*) UTC", output)
+    assert moment - 3 < datetime.fromisoformat(f"{last}Z").timestamp() <= moment
+    assert "An earlier run" in shell.run(f"{printed(refusal, 'firebreak restore')} --yes")
+    assert copy not in shell.attempt(f"firebreak risks --namespace {original.namespace.name}").stdout
+    count = shell.run(f"echo 'SELECT count(*) FROM orders' | {printed(output, ' -it ')} -At 2>/dev/null")
+    assert int(count) == ROWS
+    shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
+    assert original.sql("SELECT count(*) FROM orders") == str(ROWS)
+    shell.follow(output, "--discard")
+    original.assert_no_copy()
+    original.check_unharmed()
+
+    output = shell.run(f"{printed(output, '--new-database')} --yes")
+    original.assert_rows_up_to(moment, "source-restored")
+    new = f"{original.namespace.name}/source-restored"
+    denial = shell.run(f"kubectl delete --dry-run=server {original.operator.resource} -n {new.replace('/', ' ')}", 1)
+    assert "DeletionUnconfirmed" in denial
+    assert "no copy" in shell.run(f"firebreak restore {new} --discard", exit_code=2)
+    if original.operator.backup:
+        spec = {"cluster": {"name": "source-restored"}, **original.operator.backup}
+        backup = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup", "metadata": {"name": "new"}, "spec": spec}
+        original.namespace.kubectl("create", "--filename=-", stdin=json.dumps(backup))
+    until("its first backup", lambda: "A recent backup" in shell.run(f"firebreak restore {new}"), 300, interval=5)
+    assert "Passed (Restored)" in shell.run(f"firebreak restore {new} --drill")
+    original.assert_no_copy()
+
+
+def test_time_out_of_reach_is_refused_with_the_nearest_one(original: Original, shell: Shell) -> None:
+    for moment, cause in (("2999-01-01T00:00Z", "in the future"), ("2001-01-01T00:00Z", "before the end")):
+        refusal = shell.run(f"{original.restore} --to {moment} --yes", exit_code=1)
+        assert cause in refusal
+    output = shell.run(f"{printed(refusal, 'firebreak restore')} --yes")
+    shell.follow(output, "--discard")
+    original.assert_no_copy()
+
+
+def test_wrong_key_and_emptied_bucket_fail_and_leave_nothing(original: Original, shell: Shell) -> None:
+    namespace = original.namespace
+    settings = "[global]\nrepo1-s3-key=backups\nrepo1-s3-key-secret=wrong\n"
+    namespace.patch("secret/s3", {"stringData": {"AWS_SECRET_ACCESS_KEY": "wrong", "s3.conf": settings}})
+    assert "rejects the key" in shell.run(f"{original.restore} --to latest --yes", exit_code=1)
+    original.assert_no_copy()
+    namespace.apply("credentials")
+
+    for key in storage.files(namespace.cluster, namespace.name):
+        if "/wals/" not in key and "/archive/" not in key:
+            storage.delete(namespace.cluster, key)
+    assert "no base backup" in shell.run(f"{original.restore} --to latest --yes", exit_code=1)
+    original.assert_no_copy()

@@ -1,0 +1,101 @@
+"""`firebreak restore` across a failover and from a chosen dump, in a cluster without firebreak."""
+
+import json
+import re
+import time
+from collections.abc import Iterator
+from datetime import UTC, datetime
+from pathlib import Path
+
+import pytest
+import yaml
+
+from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, S3, Cluster
+from conformance.drills.library.databases import MySQL
+from conformance.drills.library.stack import SIZED
+from conformance.drills.replicated import CLUSTERS, Replicated
+from conformance.drills.test_restore import printed
+from harness import images
+from harness.advice import Shell
+from harness.node import Node
+from harness.system import until
+
+pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, S3)
+
+
+@pytest.fixture(scope="module")
+def bare(with_storage: Cluster) -> Iterator[Cluster]:
+    assert with_storage.installation
+    with_storage.installation.uninstall()
+    yield with_storage
+    with_storage.installation.configure(*CHART_SETTINGS)
+
+
+@pytest.fixture
+def shell(bare: Cluster, tmp_path: Path) -> Shell:
+    return Shell(bare.enter, tmp_path)
+
+
+def test_time_after_a_failover_has_the_rows_of_both_primaries(bare: Cluster, shell: Shell, tmp_path: Path) -> None:
+    database = Replicated(bare)
+    database.create(smartShutdownTimeout=1)
+    restore = f"firebreak restore {database.name}/source"
+    database.sql("CREATE TABLE marks AS SELECT 1 AS id")
+    first = database.primary()
+    database.kubectl("delete", "pod", first, "--grace-period=1")
+    until("another primary", lambda: database.primary() != first and database.sql("SELECT 1 FROM marks"), 180)
+    until("a write", lambda: database.sql("INSERT INTO marks VALUES (2) RETURNING id"), timeout=180)
+    time.sleep(1)
+    moment = int(time.time())
+    time.sleep(1)
+    database.sql("INSERT INTO marks VALUES (3)")
+    database.sql("SELECT pg_switch_wal()")
+
+    def rows(output: str) -> list[str]:
+        psql = printed(output, " -it ").replace(" -it ", " ").rsplit(" ", 1)[0]
+        return shell.run(f"{psql} -Atc 'TABLE marks'").split()
+
+    output = shell.run(f"{restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes")
+    assert rows(output) == ["1", "2"]
+    shell.follow(output, "--discard")
+
+    [backup] = database.get("backups.postgresql.cnpg.io")["items"]
+    drill = yaml.safe_load(shell.run(f"firebreak init drill {database.name}/source 2>/dev/null"))
+    drill["spec"]["native"]["restore"] = {
+        "sql": {"database": "postgres"},
+        "assertions": [{"name": "marks", "query": "SELECT count(*) FROM marks", "equals": "3"}],
+    }
+    (tmp_path / "drill.yaml").write_text(yaml.safe_dump(drill))
+    assert "Passed (Restored)" in shell.run(f"{restore} --drill=drill.yaml")
+    # The backup itself is older than the table.
+    failure = shell.run(f"{restore} --drill=drill.yaml --backup {backup['metadata']['name']}", exit_code=1)
+    assert "Failed (AssertionFailed)" in failure
+    assert "restore-" not in database.kubectl("get", f"{CLUSTERS},pods,pvc,networkpolicies")
+    database.delete()
+
+
+def test_table_comes_back_from_a_chosen_dump(bare: Cluster, node: Node, shell: Shell) -> None:
+    node.load(images.mysql())
+    mysql = MySQL(bare)
+    for index in range(2):
+        name = f"{mysql.name}-{index}"
+        node.run("install", "--directory", "--mode=777", f"/shared/{name}")
+        spec = {"storageClassName": SIZED, "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}
+        volume = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}}
+        volume["spec"] = spec | {"hostPath": {"path": f"/shared/{name}"}}
+        bare.kubectl("create", "--filename=-", stdin=json.dumps(volume))
+    mysql.create()
+    rows = mysql.query("SELECT count(*) FROM orders")
+    *_, dump = re.findall(r"<Key>backups/(.*?)</Key>", bare.kubectl("get", f"--raw={mysql.bucket}"))
+    mysql.query("DROP TABLE orders")
+    mysql.dump("without-orders")
+
+    restore = f"firebreak restore {mysql.name}/mysql"
+    assert "a dump has only" in shell.run(f"{restore} --to '1m ago' --yes", exit_code=1)
+    assert "was not restored" in shell.run(f"{restore} --backup absent.sql --yes", exit_code=1)
+    output = shell.run(f"{restore} --backup {dump} --yes")
+    shell.run(printed(output, "mysqldump").replace("TABLE", "orders"))
+    assert mysql.query("SELECT count(*) FROM orders") == rows
+    shell.follow(output, "--discard")
+    assert "restore-" not in mysql.kubectl("get", "jobs,pods,networkpolicies")
+    mysql.delete()

@@ -1,0 +1,212 @@
+//! `restore` against stored objects: what it refuses, creates and deletes. The conformance tests restore real data.
+
+use std::collections::BTreeMap;
+
+use serde_json::{Value, json};
+
+use crate::support::shop::assert_output;
+use crate::support::stored_cluster::StoredCluster;
+
+const TO: &str = "restore shop/db --to=2026-11-21T09:00:00Z";
+
+fn object(api_version: &str, kind: &str, name: &str, mut fields: Value) -> Value {
+    let head = json!({"apiVersion": api_version, "kind": kind,
+        "metadata": {"name": name, "namespace": "shop", "creationTimestamp": "2026-11-01T00:00:00Z"}});
+    json_patch::merge(&mut fields, &head);
+    fields
+}
+
+fn backup(name: &str, stopped_at: &str, major_version: u32) -> Value {
+    let status = json!({"phase": "completed", "stoppedAt": stopped_at, "backupId": format!("id-{name}"), "majorVersion": major_version});
+    object(
+        "postgresql.cnpg.io/v1",
+        "Backup",
+        name,
+        json!({"spec": {"cluster": {"name": "db"}}, "status": status}),
+    )
+}
+
+fn cnpg() -> Vec<Value> {
+    let spec = json!({"instances": 3, "storage": {"size": "5Gi"}, "backup": {"barmanObjectStore": {"destinationPath": "s3://backups"}}});
+    let status = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}], "pgDataImageInfo": {"majorVersion": 17}});
+    let labels = json!({"team": "shop", "kustomize.toolkit.fluxcd.io/name": "apps"});
+    let schedule = json!({"spec": {"cluster": {"name": "db"}, "schedule": "0 0 3 * * *"}});
+    vec![
+        object(
+            "postgresql.cnpg.io/v1",
+            "Cluster",
+            "db",
+            json!({"metadata": {"uid": "1", "labels": labels}, "spec": spec, "status": status}),
+        ),
+        backup("old", "2026-11-10T03:00:00Z", 16),
+        backup("first", "2026-11-20T03:00:00Z", 17),
+        backup("later", "2026-11-22T03:00:00Z", 17),
+        object("postgresql.cnpg.io/v1", "ScheduledBackup", "nightly", schedule),
+        object("v1", "Service", "db-rw", json!({})),
+    ]
+}
+
+/// Gives each restored Cluster a ready pod for as long as it exists.
+fn start_restored(objects: &mut BTreeMap<String, Value>) {
+    let mut names = Vec::new();
+    for cluster in objects.values_mut().filter(|own| own["spec"]["bootstrap"].is_object()) {
+        cluster["status"] = json!({"conditions": [{"type": "Ready", "status": "True"}]});
+        names.push(cluster["metadata"]["name"].as_str().unwrap().to_owned());
+    }
+    objects.retain(|_, own| own["kind"] != "Pod" && own["spec"]["selector"].is_null());
+    for name in names {
+        let service = object(
+            "v1",
+            "Service",
+            &format!("{name}-rw"),
+            json!({"spec": {"selector": {"cnpg.io/cluster": name}}}),
+        );
+        objects.insert(format!("/api/v1/namespaces/shop/services/{name}-rw"), service);
+        let fields = json!({"metadata": {"labels": {"cnpg.io/cluster": name, "cnpg.io/podRole": "instance"}},
+            "spec": {"containers": [{"name": "postgres"}]}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}});
+        objects.insert(
+            format!("/api/v1/namespaces/shop/pods/{name}"),
+            object("v1", "Pod", &name, fields),
+        );
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn time_that_the_backups_lack_is_refused_with_the_nearest_one() {
+    let cluster = StoredCluster::start(cnpg()).await;
+    assert_output(
+        &cluster.run("restore shop/db"),
+        0,
+        &["from  2026-11-20 03:00:01 UTC", "before the major upgrade"],
+    );
+    for (options, code, texts) in [
+        ("--to=2026-11-15T00:00Z", 1, ["before the major upgrade", "--to 2026-11-20T03:00:01Z"]),
+        ("--to=2999-01-01T00:00Z", 1, ["in the future", "--to latest"]),
+        ("--to=2026-11-21T09:00", 2, ["no zone", "+01:00"]),
+        ("--backup=other", 1, ["no completed backup", "later"]),
+        ("--backup=a;b", 2, ["expected a name", "a;b"]),
+    ] {
+        assert_output(&cluster.run(&format!("restore shop/db --yes {options}")), code, &texts);
+    }
+    assert_eq!(cluster.writes(), [""; 0]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn dry_run_prints_the_plan_and_a_copy_that_no_run_owns() {
+    let cluster = StoredCluster::start(cnpg()).await;
+    let output = cluster.run(&format!("{TO} --dry-run"));
+    assert_output(
+        &output,
+        0,
+        &[
+            "backup:     from 2026-11-20 03:00:00",
+            "5Gi",
+            "2026-11-21 09:00:00+00",
+            "kind: NetworkPolicy",
+        ],
+    );
+    assert!(
+        !output.out.contains("ownerReferences") && !output.out.contains("\n  backup:"),
+        "{}",
+        output.out
+    );
+    assert_output(
+        &cluster.run("restore shop/db --backup=first --dry-run"),
+        0,
+        &["backupID: id-first", "targetImmediate: true"],
+    );
+    assert_eq!(cluster.writes(), [""; 0]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn second_run_finds_the_copy_and_only_a_copy_can_be_discarded() {
+    let mut objects = cnpg();
+    let mut labelled = objects[0].clone();
+    labelled["metadata"] = json!({"name": "real", "namespace": "shop", "labels": {"firebreak.dev/restore-drill": "0123456789abcdef"},
+        "annotations": {"firebreak.dev/restored-from": "db --to latest"}});
+    labelled["spec"]["backup"] = Value::Null;
+    objects.push(labelled);
+    let cluster = StoredCluster::start(objects).await;
+    cluster.control(start_restored);
+    assert_output(
+        &cluster.run(&format!("{TO} --yes")),
+        0,
+        &["is ready", "--discard", "--new-database db-restored"],
+    );
+    let writes = cluster.writes();
+    assert!(
+        writes.iter().all(|write| write.starts_with("POST") && write.contains("/restore-")),
+        "{writes:?}"
+    );
+    assert_output(&cluster.run(&format!("{TO} --yes")), 0, &["An earlier run"]);
+    for name in ["db", "real"] {
+        assert_output(&cluster.run(&format!("restore shop/{name} --discard")), 2, &["is no copy"]);
+    }
+    assert_eq!(cluster.writes(), writes);
+
+    let copy = cluster.find("/clusters/restore-");
+    let name = copy["metadata"]["name"].as_str().unwrap();
+    assert_output(&cluster.run(&format!("restore shop/{name} --discard")), 0, &["discarded"]);
+    assert_eq!(cluster.find("/restore-"), Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn new_database_has_all_members_and_an_archive_and_a_schedule_of_its_own() {
+    let cluster = StoredCluster::start(cnpg()).await;
+    cluster.control(start_restored);
+    assert_output(
+        &cluster.run(&format!("{TO} --yes --new-database=db")),
+        2,
+        &["choose another name"],
+    );
+    assert_output(
+        &cluster.run(&format!("{TO} --yes --new-database=next")),
+        0,
+        &["shop/next is ready"],
+    );
+    let next = cluster.find("/clusters/next");
+    assert_eq!(next["metadata"]["labels"], json!({"team": "shop"}));
+    assert_eq!(next["spec"]["instances"], 3);
+    assert!(
+        next["spec"]["backup"]["barmanObjectStore"]["serverName"]
+            .as_str()
+            .unwrap()
+            .starts_with("db-as-next-")
+    );
+    assert_eq!(cluster.find("/next-nightly")["spec"]["cluster"]["name"], "next");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn xtradb_replays_its_binary_logs_to_a_time_and_none_on_a_named_backup() {
+    let volume = json!({"persistentVolumeClaim": {"resources": {"requests": {"storage": "1Gi"}}}});
+    let settings = json!({"pitr": {"enabled": true, "storageName": "main"}, "storages": {"main": {"type": "s3", "s3": {"bucket": "b"}}}});
+    let spec = json!({"crVersion": "1.19.0", "pxc": {"size": 3, "volumeSpec": volume}, "backup": settings});
+    let status = json!({"state": "Succeeded", "completed": "2026-11-20T03:00:00Z", "latestRestorableTime": "2026-11-21T10:00:00Z"});
+    let backup = json!({"spec": {"pxcCluster": "db", "storageName": "main"}, "status": status});
+    let cluster = StoredCluster::start([
+        object("pxc.percona.com/v1", "PerconaXtraDBCluster", "db", json!({"spec": spec})),
+        object("pxc.percona.com/v1", "PerconaXtraDBClusterBackup", "nightly", backup),
+        object("v1", "Service", "db-pxc", json!({})),
+    ])
+    .await;
+    assert_output(
+        &cluster.run(&format!("{TO} --dry-run")),
+        0,
+        &["backupName: nightly", "type: date"],
+    );
+    assert_output(
+        &cluster.run("restore shop/db --to=2026-11-21T11:00Z"),
+        1,
+        &["--to 2026-11-21T10:00:00Z"],
+    );
+    let named = cluster.run("restore shop/db --backup=nightly --dry-run");
+    assert_output(&named, 0, &["backupName: nightly"]);
+    assert!(!named.out.contains("pitr"), "{}", named.out);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn other_database_gets_the_way_that_its_operator_documents() {
+    let mariadb = object("k8s.mariadb.com/v1alpha1", "MariaDB", "db", json!({"spec": {}}));
+    let cluster = StoredCluster::start([mariadb, object("v1", "Service", "db", json!({}))]).await;
+    assert_output(&cluster.run(TO), 1, &["cannot restore MariaDB shop/db", "bootstrapFrom"]);
+}
