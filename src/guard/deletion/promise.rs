@@ -3,7 +3,7 @@
 use super::describe::name_list;
 use super::{DataLoss, Effect};
 use crate::base::shell::shell_quote;
-use crate::model::assessment::{Assessment, Start, WayBack};
+use crate::model::assessment::{Assessment, Loss, Start, WayBack};
 use crate::model::inventory::{Inventory, Keeping, Need};
 
 /// Removes what ties an object to one life, so that it can be created again and is not collected as garbage.
@@ -135,7 +135,10 @@ impl DataLoss<'_> {
         } else {
             return lines;
         }
-        lines.push(format!("  {}", self.save_command(way, &volumes)));
+        // Every denial saves to the same file, so each saves all that even the loss of the namespace would take.
+        let database = Assessment::lasting(inventory, self.group);
+        let widest = database.and_then(|own| own.way_back(Loss::Namespace, |_| true));
+        lines.push(format!("  {}", self.save_command(widest.as_ref().unwrap_or(way), &volumes)));
         lines
     }
 

@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::archive::{Archive, Store};
 use super::first_backup::may_precede_archive;
 use crate::base::object::Object;
+use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::backups::records::OperationSchema;
 use crate::model::inventory::cache::kinds::VOLUME_SNAPSHOT;
 use crate::model::inventory::database::Evidence;
@@ -14,7 +15,7 @@ use crate::model::inventory::objects::lenient::{
     condition, count, is_set, is_true, list, text, timestamp,
 };
 use crate::model::inventory::{
-    BackupFacts, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint,
+    BackupFacts, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint, UNDELETED_FROM,
 };
 use crate::operators::cnpg::{CNPG_BACKUP, OBJECT_STORE};
 
@@ -213,9 +214,8 @@ fn add_reported<'e>(
             point.time.duration_since(*time).abs() <= STATUS_TOLERANCE && point.lack.is_none()
         })
     };
-    if let Some(time) =
-        timestamp(status, last).filter(|time| is_present(time) && !is_described(time))
-    {
+    let last = timestamp(status, last).or_else(|| recorded_by_undelete(evidence));
+    if let Some(time) = last.filter(|time| is_present(time) && !is_described(time)) {
         let name = "the last backup in its archive".to_owned();
         facts.points.push(RestorePoint {
             store: archive.backup_store(evidence.world),
@@ -225,6 +225,16 @@ fn add_reported<'e>(
         });
     }
     first
+}
+
+/// Returns the last backup before a deletion. The status has it again only after the next backup. A Cluster whose spec
+/// has changed since may have another archive.
+fn recorded_by_undelete(evidence: &Evidence<'_>) -> Option<Timestamp> {
+    let cluster = evidence.resource?;
+    if cluster.annotation(UNDELETED_FROM).is_none() || cluster.generation() != Some(1) {
+        return None;
+    }
+    cluster.annotation(LAST_BACKUP)?.parse().ok()
 }
 
 /// Records what the archive lacks for all backups that need it.

@@ -8,10 +8,11 @@ use crate::base::object::Object;
 use crate::operators::DatabaseOperator;
 
 /// Starts of the annotations that belong to one life of an object.
-const TRANSIENT: [&str; 8] = [
+const TRANSIENT: [&str; 9] = [
     "deployment.kubernetes.io/",
     "firebreak.dev/confirm-deletion",
     "firebreak.dev/deletion-",
+    "firebreak.dev/restored-from",
     "firebreak.dev/undeleted-from",
     "kubectl.kubernetes.io/",
     "pv.kubernetes.io/",

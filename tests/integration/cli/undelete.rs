@@ -110,11 +110,30 @@ async fn schedule_that_outlived_its_cluster_gets_a_new_backup() {
     let mut objects = deleted("postgresql", &[&resource, &schedule], &["db-1"]);
     schedule["status"] = json!({"lastCheckTime": GONE_AT});
     objects.push(schedule);
+    objects[0]["spec"]["database"]["backup"] =
+        json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
     let cluster = start(objects).await;
     assert_output(&cluster.run("undelete shop/db --yes"), 0, &["Cluster shop/db is back"]);
     assert_eq!(cluster.find("/backups/")["spec"], of_database);
     let annotations = &cluster.find("/clusters/db")["metadata"]["annotations"];
     assert_eq!(annotations["firebreak.dev/backup-injected"], "defaults");
+    assert_eq!(annotations["firebreak.dev/last-backup-time"], GONE_AT);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn log_is_replayed_on_the_backup_from_before_the_deletion_until_the_spec_changes() {
+    let spec = json!({"instances": 1, "backup": {"barmanObjectStore": {"destinationPath": "s3://backups"}}});
+    let mut resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &spec);
+    resource["metadata"]["annotations"] =
+        json!({"firebreak.dev/undeleted-from": "first", "firebreak.dev/last-backup-time": GONE_AT});
+    resource["status"] = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}]});
+    for (generation, counts) in [(1, true), (2, false)] {
+        resource["metadata"]["generation"] = generation.into();
+        let cluster =
+            start(vec![resource.clone(), named("v1", "Service", "db-rw", &json!({}))]).await;
+        let output = cluster.run("restore shop/db");
+        assert_eq!(output.out.contains("to any time"), counts, "{}", output.describe());
+    }
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -71,7 +71,11 @@ impl Undeleter<'_, '_> {
         let may_be_passwords = |need: &Need| need.kind == "Secret" && need.purpose != Purpose::Key;
         let of_operator =
             DatabaseOperator::of_kind(&record.kind).and_then(|own| own.data.restart.password_reset);
+        // The operators whose databases firebreak creates write the passwords of their Secrets into the database.
+        let sets_passwords =
+            DatabaseOperator::of_kind(&record.kind).is_some_and(|own| own.undelete.is_some());
         if plan.source == Source::Volumes
+            && !sets_passwords
             && plan.missing.iter().any(may_be_passwords)
             && let Some(reset) = of_operator.or(EngineFacts(&record.engine).password_reset())
         {

@@ -13,6 +13,7 @@ use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::cli::terminal::columns::short_list;
 use crate::model::assessment::{Start, age_of};
+use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::{EngineFacts, Need, Purpose, UNDELETED_FROM};
 use crate::operators::{CompanionKinds, StartRule, Undelete};
 use crate::run::restore::fields::merged;
@@ -294,7 +295,17 @@ fn prepared(
                 None => bail!("the record has a {kind}, which firebreak does not write there"),
             },
         };
-        let patch: Value = json!({"metadata": {"namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}}, "spec": spec});
+        let mut patch: Value = json!({"metadata": {"namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}}, "spec": spec});
+        if source == Source::Volumes
+            && *object.reference() == record.reference()
+            && let Some(backup) = record
+                .backup
+                .as_ref()
+                .filter(|own| own.threat.is_none() && !own.manifests.is_empty())
+        {
+            // The objects that recorded its backups may have gone with its namespace.
+            patch["metadata"]["annotations"][LAST_BACKUP] = json!(backup.time);
+        }
         Ok(Object::new(merged(object.into_value(), &patch))?)
     };
     objects.map(prepare).collect()

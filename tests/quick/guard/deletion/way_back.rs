@@ -169,3 +169,14 @@ fn deletion_of_the_only_claim_names_undelete_without_a_promise() {
     let warnings = verdict.warnings.join("\n");
     assert!(warnings.contains("`firebreak undelete shop/db` says how"), "{warnings}");
 }
+
+#[test]
+fn deletion_of_the_resource_saves_what_the_loss_of_the_namespace_would_take_too() {
+    let store = json!({"destinationPath": "s3://backups", "s3Credentials": {"accessKeyId": {"name": "s3", "key": "id"}}});
+    let world = kept(World::cnpg(1)).with(
+        "Cluster",
+        "orders",
+        &json!({"spec": {"backup": {"barmanObjectStore": store}}}),
+    );
+    assert_denied(&world.delete("Cluster", "orders"), "secret/orders-app secret/s3 -o json");
+}
