@@ -50,12 +50,9 @@ impl Restore<'_> {
         database: &str,
         is_usable: impl Fn(&Value) -> bool,
     ) -> Result<&Value, Ending> {
-        let created = time(&self.source.resource["metadata"]["creationTimestamp"]);
         let mut usable: Vec<&Value> = self.source.backups.iter().map(Object::value).collect();
         usable.retain(|backup| {
-            backup.pointer(database).is_some_and(|own| own == self.source.name)
-                && time(&backup["metadata"]["creationTimestamp"]) >= created
-                && is_usable(backup)
+            backup.pointer(database).is_some_and(|own| own == self.source.name) && is_usable(backup)
         });
         if let Some(backup) = usable.iter().find(|backup| backup["metadata"]["name"] == name) {
             return Ok(backup);
@@ -69,8 +66,11 @@ impl Restore<'_> {
             .filter_map(|backup| backup["metadata"]["name"].as_str())
             .collect();
         let newest = if names.is_empty() { "none".to_owned() } else { names.join(", ") };
-        Err(self
-            .no_backup(&format!("{name:?} is no completed backup of it; the newest are: {newest}")))
+        let source = self.source.name;
+        Err(Ending::new(
+            NO_BACKUP,
+            format!("{source} has no completed backup named {name:?}; its newest are: {newest}"),
+        ))
     }
 
     /// Returns the ending of a drill whose source has no backup.

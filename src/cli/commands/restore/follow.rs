@@ -15,6 +15,7 @@ use crate::base::calendar::{format_duration, format_measured};
 use crate::base::object::Object;
 use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::dynamic::ApiError;
+use crate::run::observed::Member;
 use crate::run::restore::copy::RESTORED_FROM;
 use crate::run::restore::diagnosis::{diagnose, last_transaction};
 use crate::run::restore::fields::items;
@@ -96,9 +97,10 @@ impl Restorer<'_, '_> {
         }
     }
 
-    /// Stops unless a database that has the name of the plan is from an earlier run of it.
-    fn require_own(&self, plan: &Plan, present: &Object) -> anyhow::Result<()> {
-        let reference = present.reference();
+    /// Says so if an earlier run has created the database of a plan. Fails if another one has its name.
+    pub(super) async fn earlier_run(&self, plan: &Plan) -> anyhow::Result<Option<String>> {
+        let reference = plan.manifests.objects[0].reference();
+        let Some(present) = self.session.client.get(reference).await? else { return Ok(None) };
         ensure!(
             present.annotation(RESTORED_FROM) == Some(&plan.origin),
             "{reference} exists, and is not from this restore; choose another name"
@@ -108,94 +110,93 @@ impl Restorer<'_, '_> {
             "{reference} is being deleted; run this again once it is gone"
         );
         let created = present.value()["metadata"]["creationTimestamp"].as_str().unwrap_or_default();
-        self.session.say(&format!(
+        let mut text = format!(
             "An earlier run created {reference} at {created}, and this one continues with that."
-        ))?;
+        );
         if plan.target == Target::Latest {
-            self.session
-                .say("It lacks what was archived after its restore. For that, discard it first.")?;
+            text.push_str(
+                "\nIt lacks what was archived after its restore. For that, discard it first.",
+            );
         }
-        Ok(())
+        Ok(Some(text))
     }
 
     pub(super) async fn follow(&self, plan: &Plan) -> anyhow::Result<Result<Restored, Failure>> {
-        let started = Instant::now();
-        let mut logs = Logs::default();
-        if let Some(present) = self.observe(plan, &mut logs).await?.objects.first() {
-            self.require_own(plan, present)?;
-        }
         if self.args.drill.is_none() {
             let again = self.command(&self.args.database.1, &plan.options);
             self.session.say(&format!(
                 "\nIf this is interrupted, the restore goes on. To follow it again:\n{again}"
             ))?;
         }
+        let started = Instant::now();
+        let mut logs = Logs::default();
+        let result = self.wait_until_up(plan, &mut logs).await?;
+        let last_transaction = logs.last_transaction;
+        let ending = match (result, &plan.target, last_transaction) {
+            (Err(ending), ..) => ending,
+            (Ok(_), Target::Time(time), Some(last)) if last > *time => Ending::new(
+                PAST_POINT_IN_TIME,
+                format!("it replayed a later transaction, from {}", show_time(last)),
+            ),
+            (Ok(member), ..) => {
+                let server = member.map(|own| Server {
+                    pod: own.name,
+                    container: own.container,
+                    is_postgres: plan.is_postgres,
+                });
+                return Ok(Ok(Restored { server, took: started.elapsed(), last_transaction }));
+            }
+        };
+        Ok(Err(Failure { ending, last_transaction }))
+    }
+
+    /// Prints one line for each change of state. Returns the pod of the server, if the restore has one.
+    async fn wait_until_up(
+        &self,
+        plan: &Plan,
+        logs: &mut Logs,
+    ) -> anyhow::Result<Result<Option<Member>, Ending>> {
+        let started = Instant::now();
         let timeout = plan.spec.timeout.map_or(self.args.timeout, |own| own.0);
         let mut shown = String::new();
-        let mut was_created = false;
-        let ending = loop {
-            let progress = match self.observe(plan, &mut logs).await {
-                Ok(instance) if was_created && instance.objects.is_empty() => {
+        let mut was_seen = false;
+        loop {
+            let mut existing = 0;
+            let progress = match self.observe(plan, logs).await {
+                Ok(instance) if was_seen && instance.objects.is_empty() => {
                     bail!(Stop(vec![format!("{} was deleted before it was restored.", plan.name)]))
                 }
-                Ok(instance) => (
-                    instance.progress(plan.method, &plan.spec, Timestamp::now()),
-                    instance.objects.len(),
-                ),
+                Ok(instance) => {
+                    existing = instance.objects.len();
+                    was_seen = existing > 0;
+                    instance.progress(plan.method, &plan.spec, Timestamp::now())
+                }
                 Err(error) if error.is_permanent() => {
                     bail!("failed to follow the restore: {error}")
                 }
-                Err(error) => (Progress::Waiting(format!("failed to read its state: {error}")), 0),
+                Err(error) => Progress::Waiting(format!("failed to read its state: {error}")),
             };
             match progress {
-                (Progress::NeedsObject, existing) => {
-                    match self.create_next(plan, existing).await? {
-                        Ok(()) => was_created = true,
-                        Err(ending) => break ending,
+                Progress::NeedsObject => {
+                    if let Err(ending) = self.create_next(plan, existing).await? {
+                        return Ok(Err(ending));
                     }
                 }
-                (Progress::Waiting(state), _) if started.elapsed() > timeout => {
+                Progress::Waiting(state) if started.elapsed() > timeout => {
                     let message =
                         format!("it has not finished after {}: {state}", format_duration(timeout));
-                    break Ending::new(RESTORE_TIMED_OUT, message);
+                    return Ok(Err(Ending::new(RESTORE_TIMED_OUT, message)));
                 }
-                (Progress::Waiting(state), _) => {
-                    if state != shown {
-                        let elapsed =
-                            format_measured(Duration::from_secs(started.elapsed().as_secs()));
-                        self.session.say(&format!("{elapsed:>6}  {state}"))?;
-                        shown = state;
-                    }
+                Progress::Waiting(state) if state != shown => {
+                    let elapsed = format_measured(Duration::from_secs(started.elapsed().as_secs()));
+                    self.session.say(&format!("{elapsed:>6}  {state}"))?;
+                    shown = state;
                 }
-                (Progress::Up { server, .. }, _) => {
-                    let server = server.map(|own| Server {
-                        pod: own.name,
-                        container: own.container,
-                        is_postgres: plan.is_postgres,
-                    });
-                    match (&plan.target, logs.last_transaction) {
-                        (Target::Time(time), Some(last)) if last > *time => {
-                            break Ending::new(
-                                PAST_POINT_IN_TIME,
-                                format!(
-                                    "it replayed a later transaction, from {}",
-                                    show_time(last)
-                                ),
-                            );
-                        }
-                        (_, last_transaction) => {
-                            return Ok(Ok(Restored {
-                                server,
-                                took: started.elapsed(),
-                                last_transaction,
-                            }));
-                        }
-                    }
-                }
-                (Progress::Ended(ending), _) => break ending,
+                Progress::Waiting(_) => {}
+                Progress::Up { server, .. } => return Ok(Ok(server)),
+                Progress::Ended(ending) => return Ok(Err(ending)),
             }
             sleep(POLL_INTERVAL).await;
-        };
-        Ok(Err(Failure { ending, last_transaction: logs.last_transaction }))
+        }
     }
 }

@@ -112,7 +112,15 @@ impl Restorer<'_, '_> {
             None => return self.session.say(&self.describe_reach(&original)),
         };
         let plan = Box::pin(self.plan(&original, target)).await?;
-        let description = self.describe_plan(&original, &plan);
+        let mut description = self.describe_plan(&original, &plan);
+        if let Some(earlier_run) = self.earlier_run(&plan).await? {
+            description = format!("{description}\n{earlier_run}");
+        } else if plan.target == Target::Latest
+            && args.drill.is_none()
+            && let Some(unarchived) = self.unarchived_writes(&original).await
+        {
+            description = format!("{description}\n{unarchived}");
+        }
         if args.dry_run {
             return self.session.say(&plan.manifests_after(&description)?);
         }

@@ -19,10 +19,12 @@ use crate::run::restore::reason::{DENIED, POINT_IN_TIME_NOT_REACHED, RESTORE_TIM
 use crate::run::supervise::stop::kubectl_name;
 
 impl Restored {
-    pub(super) fn describe_end(&self) -> String {
+    fn describe_end(&self, plan: &Plan) -> String {
         match self.last_transaction {
-            Some(time) => format!("The last transaction in it is from {}.", show_time(time)),
-            None => "The log of the restore names no transaction that was replayed on the backup."
+            // Only PostgreSQL logs it, and only when it replays its log.
+            None if !plan.is_postgres || plan.spec.job.is_some() => String::new(),
+            Some(time) => format!("\nThe last transaction in it is from {}.", show_time(time)),
+            None => "\nThe time of its last transaction is unknown, because no log of the restore shows one."
                 .to_owned(),
         }
     }
@@ -53,23 +55,7 @@ impl Restorer<'_, '_> {
             }
         }
         if self.args.new_database.is_some() {
-            for schedule in &plan.schedules {
-                self.create(schedule).await.map_err(|error| {
-                    anyhow!("failed to create {}: {error}", schedule.reference())
-                })?;
-            }
-            steps.push(format!(
-                "Point the clients, and any pooler, at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
-            ));
-            steps.push(format!(
-                "Check that `firebreak backups {namespace}/{name}` shows a backup and a schedule."
-            ));
-            steps.push(format!(
-                "Put its manifest where you keep that of {}, which you can delete once you are sure:\n  kubectl{} get {} --output yaml",
-                original.name(),
-                self.session.flags,
-                kubectl_name(plan.manifests.objects[0].reference())
-            ));
+            steps.extend(self.finish_new_database(original, plan).await?);
         } else {
             if plan.method.drill().is_some_and(|drill| drill.replacement.is_some()) {
                 let options = format!(
@@ -88,13 +74,41 @@ impl Restorer<'_, '_> {
             ));
         }
         Ok(format!(
-            "\n{namespace}/{name} is ready after {}. It has {} {}.\n{}\n{}",
+            "\n{namespace}/{name} is ready after {}. It has {} {}.{}\n{}",
             format_measured(Duration::from_secs(restored.took.as_secs())),
             original.name(),
             plan.target.describe(),
-            restored.describe_end(),
+            restored.describe_end(plan),
             numbered(&steps)
         ))
+    }
+
+    /// Creates the schedules of a new database, and returns what is left to do.
+    async fn finish_new_database(
+        &self,
+        original: &Original<'_>,
+        plan: &Plan,
+    ) -> anyhow::Result<Vec<String>> {
+        let (namespace, name) = (self.namespace, &plan.name);
+        let mut steps = Vec::new();
+        for schedule in &plan.schedules {
+            self.create(schedule)
+                .await
+                .map_err(|error| anyhow!("failed to create {}: {error}", schedule.reference()))?;
+        }
+        steps.push(format!(
+                "Point the clients, and any pooler, at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
+            ));
+        steps.push(format!(
+            "Check that `firebreak backups {namespace}/{name}` shows a backup and a schedule."
+        ));
+        steps.push(format!(
+                "Put its manifest where you keep that of {}, which you can delete once you are sure:\n  kubectl{} get {} --output yaml",
+                original.name(),
+                self.session.flags,
+                kubectl_name(plan.manifests.objects[0].reference())
+            ));
+        Ok(steps)
     }
 
     /// Neither command replaces a table that exists.

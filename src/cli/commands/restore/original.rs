@@ -49,6 +49,11 @@ impl Original<'_> {
         Server::of_member(member, database.engine(), self.inventory)
     }
 
+    /// Returns the primary if it is a PostgreSQL whose operator restores from its archive.
+    pub(super) fn archiving_primary(&self) -> Option<Server> {
+        self.primary().filter(|own| own.is_postgres && self.method != RestoreMethod::Job)
+    }
+
     pub(super) fn target_of_drill(&self, now: Timestamp) -> Target {
         self.drill.target_time(now).map_or(Target::Latest, Target::Time)
     }

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{anyhow, bail};
+use anyhow::{anyhow, bail, ensure};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -52,7 +52,7 @@ pub(super) struct Plan {
     pub(super) is_postgres: bool,
 }
 
-fn stop(ending: Ending) -> Stop {
+fn stop(ending: &Ending) -> Stop {
     Stop(vec![format!("Nothing was created: {}.", ending.message)])
 }
 
@@ -113,24 +113,18 @@ impl Restorer<'_, '_> {
         original: &Original<'_>,
         target: Target,
     ) -> anyhow::Result<Plan> {
-        let (method, group) = (original.method, original.database.group);
-        let (time, backup) = match &target {
-            Target::Time(time) => (Some(*time), None),
-            Target::Backup(name) => (None, Some(name.as_str())),
-            Target::Latest => (None, None),
-        };
-        if let Some(time) = time {
-            self.require_reachable(original, time).await?;
-        }
-        let ignores_name = original
-            .drill
-            .job
-            .as_ref()
-            .is_some_and(|job| !job.to_string().contains(BACKUP_VARIABLE));
-        if backup.is_some() && ignores_name {
-            bail!(
+        let group = original.database.group;
+        let mut spec = RestoreSpec { point_in_time: None, ago: None, ..original.drill.clone() };
+        match &target {
+            Target::Time(time) => {
+                self.require_reachable(original, *time).await?;
+                spec.point_in_time = Some(Rfc3339Time(*time));
+            }
+            Target::Backup(_) => ensure!(
+                spec.job.as_ref().is_none_or(|job| job.to_string().contains(BACKUP_VARIABLE)),
                 "the drill's Job does not read {BACKUP_VARIABLE}, so it would restore another backup"
-            );
+            ),
+            Target::Latest => {}
         }
         let origin = format!("{} {}", group.name, target.options());
         let options = self.options_for(&target);
@@ -139,11 +133,37 @@ impl Restorer<'_, '_> {
         let uid = group.identity().map_or("", |identity| &identity.uid);
         let id = id_of(&format!("{} {uid} {options} {attempt}", group.name));
         let scratch = Scratch { namespace: self.namespace, run: "", uid: &id };
-        let spec = RestoreSpec {
-            point_in_time: time.map(Rfc3339Time),
-            ago: None,
-            ..original.drill.clone()
+        let mut manifests = self.manifests(original, scratch, &spec, &target).await?;
+        let mark = json!({"metadata": {"annotations": {RESTORED_FROM: origin}}});
+        manifests.objects[0] = Object::new(merged(manifests.objects[0].value().clone(), &mark))?;
+        let name = manifests.objects[0].reference().name.clone();
+        let schedules = match &self.args.new_database {
+            Some(name) => self.schedules_for(original, name).await?,
+            None => Vec::new(),
         };
+        Ok(Plan {
+            method: original.method,
+            selector: scratch.selector(original.method).replace(&scratch.name(), &name),
+            is_postgres: original.database.engine().starts_with("postgresql"),
+            target,
+            id,
+            name,
+            origin,
+            spec,
+            manifests,
+            schedules,
+            options,
+        })
+    }
+
+    async fn manifests(
+        &self,
+        original: &Original<'_>,
+        scratch: Scratch<'_>,
+        spec: &RestoreSpec,
+        target: &Target,
+    ) -> anyhow::Result<Manifests> {
+        let (method, group) = (original.method, original.database.group);
         let client = &self.session.client;
         let backups = match method.backup_kind() {
             Some(kind) => client.list_in(kind, self.namespace, "").await?,
@@ -159,46 +179,26 @@ impl Restorer<'_, '_> {
             network_policies: &client.all_network_policies(self.namespace).await?,
             database_ports: database_ports(original.inventory),
         };
+        let backup = if let Target::Backup(name) = target { Some(name.as_str()) } else { None };
         let restore = Restore {
             scratch,
-            spec: &spec,
+            spec,
             backup,
             source,
             started_at: self.now,
             time_to_check: Duration::ZERO,
         };
-        let mut manifests = restore.manifests(method).map_err(stop)?;
-        let mut plan_name = scratch.name();
-        let mut selector = scratch.selector(method);
-        let mut schedules = Vec::new();
+        let mut manifests = restore.manifests(method).map_err(|ending| stop(&ending))?;
         if let Some(name) = &self.args.new_database {
             let Some(resource) = replacement(&restore, original, name) else {
                 bail!(
                     "firebreak cannot create a new database from the backups of {group}; leave out --new-database"
                 );
             };
-            manifests.objects = vec![Object::new(resource.map_err(stop)?)?];
+            manifests.objects = vec![Object::new(resource.map_err(|ending| stop(&ending))?)?];
             manifests.policies.clear();
-            selector = selector.replace(&plan_name, name);
-            plan_name.clone_from(name);
-            schedules = self.schedules_for(original, name).await?;
         }
-        let mark = json!({"metadata": {"annotations": {RESTORED_FROM: origin}}});
-        manifests.objects[0] = Object::new(merged(manifests.objects[0].value().clone(), &mark))?;
-        let is_postgres = original.database.engine().starts_with("postgresql");
-        Ok(Plan {
-            target,
-            id,
-            name: plan_name,
-            method,
-            selector,
-            origin,
-            spec,
-            manifests,
-            schedules,
-            options,
-            is_postgres,
-        })
+        Ok(manifests)
     }
 
     /// Returns the schedules of the original that are objects of their own, for a database of another name.

@@ -18,8 +18,9 @@ use crate::run::restore::reason::one_line;
 const QUERY_TIMEOUT: Duration = Duration::from_mins(10);
 const MAX_OUTPUT: u64 = 1 << 16;
 
-/// Starts a program of MySQL as root. The images and the operator have the password in a variable or in this file.
-const AS_MYSQL_ROOT: &str = r#"MYSQL_PWD=${MYSQL_ROOT_PASSWORD:-$(cat /etc/mysql/mysql-users-secret/root)} exec "$0" --user=root "$@""#;
+/// Starts a program of MySQL as root. The images and the operator have the password in a variable or in this file, and
+/// each has its socket in another place.
+const AS_MYSQL_ROOT: &str = r#"MYSQL_PWD=${MYSQL_ROOT_PASSWORD:-$(cat /etc/mysql/mysql-users-secret/root)} exec "$0" --host="$HOSTNAME" --user=root "$@""#;
 
 /// A container that runs a database.
 pub(super) struct Server {
@@ -108,7 +109,9 @@ impl Restorer<'_, '_> {
             let Some(status) = status else { bail!("it reported no status") };
             let Some(status) = status.await else { bail!("the connection was lost") };
             Ok(match out.as_str() {
-                _ if status.status.as_deref() != Some("Success") => Err(one_line(&err)),
+                _ if status.status.as_deref() != Some("Success") => {
+                    Err(one_line(err.lines().find(|line| line.contains("ERROR")).unwrap_or(&err)))
+                }
                 "" | "NULL" => Ok(None),
                 _ if out.contains(['\n', '\t']) => {
                     Err("it returned more than one value".to_owned())

@@ -10,7 +10,6 @@ use super::Restorer;
 use super::original::Original;
 use super::queries::Server;
 use super::target::{Target, show_time};
-use crate::api::experiment::restore::RestoreMethod;
 use crate::cli::inputs::session::Stop;
 use crate::model::assessment::Reach;
 use crate::run::restore::copy::RESTORED_FROM;
@@ -41,9 +40,21 @@ fn reach_of(original: &Original<'_>) -> Result<Reach, String> {
 impl Restorer<'_, '_> {
     pub(super) fn describe_reach(&self, original: &Original<'_>) -> String {
         let group = original.database.group;
+        if original.database.has_nothing_to_restore() {
+            return format!(
+                "{group} has no backup to restore. `firebreak backups {}/{}` says why.",
+                self.namespace, group.name
+            );
+        }
         let mut lines = Vec::new();
         let example = match reach_of(original) {
             Ok(Reach { from, earlier, until, gap }) => {
+                let is_short =
+                    from.is_some_and(|from| self.now.duration_since(from).as_mins() <= 20);
+                let example = match until.or(from.filter(|_| is_short).map(first_second)) {
+                    Some(time) => Target::Time(time).options(),
+                    None => "--to '20m ago'".to_owned(),
+                };
                 let from = from
                     .map_or("its first backup".to_owned(), |from| show_time(first_second(from)));
                 let until =
@@ -55,11 +66,11 @@ impl Restorer<'_, '_> {
                     earlier.map(|cause| format!("Earlier times are out of reach: {cause}.")),
                 );
                 lines.extend(gap.map(|cause| format!("The latest times may be missing: {cause}.")));
-                "--to '20m ago'"
+                example
             }
             Err(cause) => {
                 lines.push(format!("{group} cannot be restored to a time: {cause}."));
-                "--to latest"
+                Target::Latest.options()
             }
         };
         for backup in original.database.backups() {
@@ -75,7 +86,7 @@ impl Restorer<'_, '_> {
         }
         lines.push(format!(
             "To see the plan for a copy beside it:\n{}",
-            self.command(original.name(), example)
+            self.command(original.name(), &example)
         ));
         lines.join("\n")
     }
@@ -123,10 +134,7 @@ impl Restorer<'_, '_> {
         if let Some(until) = reach.until.filter(|until| time > *until) {
             bail!(refuse("its log is not archived that far".to_owned(), Target::Time(until)));
         }
-        let primary = original
-            .primary()
-            .filter(|own| own.is_postgres && original.method != RestoreMethod::Job);
-        let Some(primary) = primary else { return Ok(()) };
+        let Some(primary) = original.archiving_primary() else { return Ok(()) };
         if self.is_archived(&primary, time).await != Some(false) {
             return Ok(());
         }
@@ -143,6 +151,18 @@ impl Restorer<'_, '_> {
             "Then:".to_owned(),
             self.command(original.name(), &self.options_for(&Target::Time(time))),
         ]))
+    }
+
+    /// Says which writes a restore of all that is archived would lack.
+    pub(super) async fn unarchived_writes(&self, original: &Original<'_>) -> Option<String> {
+        let primary = original.archiving_primary()?;
+        let seconds = self.query(&primary, "postgres", LAST_ARCHIVED).await.ok()?.ok()??;
+        let archived = Timestamp::from_second(seconds.parse().ok()?).ok()?;
+        Some(format!(
+            "It lacks the writes since {}, which are not archived yet. To have them too, run this first:\n{}",
+            show_time(archived),
+            self.archiving_command(&primary)
+        ))
     }
 
     /// Returns `None` if the server does not say. The restore itself then shows it, because PostgreSQL fails if its log ends early.
