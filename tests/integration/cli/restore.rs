@@ -210,3 +210,24 @@ async fn other_database_gets_the_way_that_its_operator_documents() {
     let cluster = StoredCluster::start([mariadb, object("v1", "Service", "db", json!({}))]).await;
     assert_output(&cluster.run(TO), 1, &["cannot restore MariaDB shop/db", "bootstrapFrom"]);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn copy_that_fails_is_discarded_unless_an_earlier_run_made_it() {
+    let fail = |objects: &mut BTreeMap<String, Value>| {
+        for copy in objects.values_mut().filter(|own| own["spec"]["bootstrap"].is_object()) {
+            copy["status"] = json!({"phase": "Cluster is unrecoverable"});
+        }
+    };
+    let cluster = StoredCluster::start(cnpg()).await;
+    cluster.control(fail);
+    assert_output(&cluster.run(&format!("{TO} --yes")), 1, &["unrecoverable", "is discarded"]);
+    assert_eq!(cluster.find("/restore-"), Value::Null);
+
+    cluster.control(start_restored);
+    assert_output(&cluster.run(&format!("{TO} --yes")), 0, &["is ready"]);
+    let mut copy = cluster.find("/clusters/restore-");
+    copy["status"] = json!({"phase": "Cluster is unrecoverable"});
+    let later = StoredCluster::start(cnpg().into_iter().chain([copy])).await;
+    assert_output(&later.run(&format!("{TO} --yes")), 1, &["so it stays", "--discard"]);
+    assert_eq!(later.writes(), [""; 0]);
+}

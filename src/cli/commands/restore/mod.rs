@@ -113,7 +113,8 @@ impl Restorer<'_, '_> {
         };
         let plan = Box::pin(self.plan(&original, target)).await?;
         let mut description = self.describe_plan(&original, &plan);
-        if let Some(earlier_run) = self.earlier_run(&plan).await? {
+        let earlier_run = self.earlier_run(&plan).await?;
+        if let Some(earlier_run) = &earlier_run {
             description = format!("{description}\n{earlier_run}");
         } else if plan.target == Target::Latest
             && args.drill.is_none()
@@ -136,6 +137,15 @@ impl Restorer<'_, '_> {
         match outcome {
             Ok(restored) => {
                 self.session.say(&Box::pin(self.next_steps(&original, &plan, &restored)).await?)
+            }
+            // The user may have worked in it, and its pod may be down only for now.
+            Err(failure) if earlier_run.is_some() && args.new_database.is_none() => {
+                bail!(Stop(vec![
+                    format!("The copy {} does not run: {}.", plan.name, failure.ending.message),
+                    "It is from an earlier run, so it stays. To start again, first discard it:"
+                        .to_owned(),
+                    self.command(&plan.name, "--discard"),
+                ]))
             }
             Err(failure) => bail!(Stop(Box::pin(self.give_up(&original, &plan, &failure)).await?)),
         }
