@@ -171,7 +171,7 @@ impl StoredCluster {
         self.state.lock().unwrap().writes.clone()
     }
 
-    /// Returns the first object whose path contains a text, or null.
+    /// Returns the first object whose path contains a string, or null.
     pub(crate) fn find(&self, part: &str) -> Value {
         let state = self.state.lock().unwrap();
         let found = state.objects.iter().find(|(path, _)| path.contains(part));

@@ -5,7 +5,7 @@ use crate::base::object::Object;
 use crate::model::inventory::{RESTORE_DRILL_LABEL, is_scratch_name};
 use crate::run::pin::RUN_LABEL;
 
-/// Annotation that names the source of a restored database and its time or backup, as `orders at TIME`.
+/// Annotation that names the source of a restored database and its time or backup, as `orders --to TIME`.
 pub(crate) const RESTORED_FROM: &str = "firebreak.dev/restored-from";
 
 /// Returns the ID of a restore. The same request has the same ID, so a second run finds the copy of the first.
