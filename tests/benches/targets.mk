@@ -23,6 +23,12 @@ bench-webhook: ### measure webhook throughput, memory, startup time and admissio
 bench-updates: ### measure the guard on updates, against a verdict on chaos and in ten times the cluster
 	cargo bench --locked --profile test --bench updates
 
+bench-updates-released: ### compare an update of no database with the same in the last release
+	tests/benches/updates-released
+
+bench-restore: ### measure what restore adds to the operator's own restore (needs CONFORMANCE_TOOLS with CloudNativePG and S3)
+	tests/e2e/python -m pytest --capture=no ../conformance/drills/bench_restore.py
+
 bench-deletions: ### measure the guard on deletions: its memory, its verdicts and the deletion of a namespace
 	cargo bench --locked --bench deletions
 	cargo test --locked --release --test cluster -- namespace-deletion

@@ -82,7 +82,8 @@ fn view(namespaces: usize) -> View {
             }
         }
     }
-    let spec = json!({"spec": {"edition": 2027, "protects": {"databases": ["*"]}}});
+    // The last release runs this file too, so the policy has no edition. It is warned of the same harms.
+    let spec = json!({"spec": {"protects": {"databases": ["*"]}}});
     let policy = object(["firebreak.dev/v1alpha1", "BlastRadiusPolicy", "databases"], "", spec);
     View {
         inventory: cache.inventory().into(),

@@ -24,27 +24,27 @@ pub(super) fn expand(object: &Object) -> Vec<Pod> {
         kind: CNPG.name().into(),
         name: name.as_str().into(),
     };
+    let replica = Pod::assumed(&template(object), ns, String::new(), owner);
     let pod = |index: u32| {
         let instance = format!("{name}-{index}");
-        let template = template(object, &instance, index == 1);
-        Pod::assumed(&template, ns, instance, owner.clone())
+        let pod = replica.sibling(&instance).with_label("cnpg.io/instanceName", &instance);
+        if index == 1 { pod.with_label(ROLE, "primary").with_label("role", "primary") } else { pod }
     };
     (1..=desired_pods(resource, "/spec/instances", 1)).map(pod).collect()
 }
 
-fn template(object: &Object, instance: &str, primary: bool) -> Value {
+/// Returns what the pod of each replica has.
+fn template(object: &Object) -> Value {
     let name = object.reference().name.as_str();
-    let role = if primary { "primary" } else { "replica" };
     let operator_labels = [
         ("app.kubernetes.io/component", "database"),
         ("app.kubernetes.io/instance", name),
         ("app.kubernetes.io/managed-by", "cloudnative-pg"),
         ("app.kubernetes.io/name", "postgresql"),
         (CLUSTER, name),
-        ("cnpg.io/instanceName", instance),
         (POD_ROLE, "instance"),
-        (ROLE, role),
-        ("role", role),
+        (ROLE, "replica"),
+        ("role", "replica"),
     ];
     let inherited = |field: &str| map(object.value(), &format!("/spec/inheritedMetadata/{field}"));
     let mut labels: BTreeMap<String, String> = inherited("labels");

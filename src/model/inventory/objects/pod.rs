@@ -275,6 +275,13 @@ impl Pod {
         Self::from_facts(&Arc::new(facts), Some(Arc::new(owner)))
     }
 
+    /// Returns another assumed pod of the same template, which saves reading that again.
+    pub(crate) fn sibling(&self, name: &str) -> Self {
+        let mut sibling = self.clone();
+        Arc::make_mut(&mut sibling.facts).name = name.into();
+        sibling
+    }
+
     /// Sets a label.
     pub(crate) fn with_label(mut self, key: &str, value: &str) -> Self {
         let facts = Arc::make_mut(&mut self.facts);
