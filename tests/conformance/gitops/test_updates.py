@@ -1,20 +1,23 @@
-"""Ordinary updates of three real databases through the real Flux, with every guard on."""
+"""Ordinary updates of five real databases through the real Flux, with every guard on."""
 
 import json
 from contextlib import ExitStack
 
 import pytest
+import yaml
 
 from conformance.cluster import CLOUDNATIVE_PG, FLUX, Cluster
 from conformance.conftest import path_from
 from conformance.gitops.controllers import Flux
 from conformance.gitops.shop import Shop
 from harness import images
+from harness.galera import Galera
 from harness.node import Node, Object
-from harness.system import until
+from harness.shop import create as create_shop
+from harness.system import REPOSITORY, until
 from long.kills.database import Database
 from long.kills.layout import Layout
-from long.test_updates import ETCD, MYSQL
+from long.test_updates import ETCD, MYSQL, ZOOKEEPER
 
 pytestmark = pytest.mark.tools(FLUX, CLOUDNATIVE_PG)
 
@@ -47,7 +50,7 @@ def change(workload: Object, part: str, fields: Object) -> None:
     (workload | {"pod": pod, "server": pod["containers"][0]})[part].update(fields)
 
 
-def test_thirty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Node) -> None:
+def test_fifty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Node) -> None:
     tools = path_from("CONFORMANCE_TOOLS")
     if not (tools and cluster.get("namespace", FLUX) and CLOUDNATIVE_PG in cluster.versions()):
         pytest.skip(f"needs {FLUX} and {CLOUDNATIVE_PG}")
@@ -55,8 +58,10 @@ def test_thirty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Nod
     shop = Shop(cluster, node, "synced", volumes=4)
     resource = shop.database(2)
     resource["spec"]["smartShutdownTimeout"] = 5
-    databases = [Database(node, layout) for layout in (ETCD, MYSQL)]
+    databases = [Database(node, layout) for layout in (ETCD, MYSQL, ZOOKEEPER)]
     workloads = [stateful_set(database.layout) for database in databases]
+    manifests = yaml.safe_load_all((REPOSITORY / "tests/e2e/manifests/galera.yaml").read_text())
+    workloads.append(next(manifests))
 
     def write_all() -> None:
         for index, manifest in enumerate([resource, *workloads]):
@@ -73,6 +78,11 @@ def test_thirty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Nod
         for database in databases:
             stack.callback(database.delete)
             database.create()
+        create_shop(node)
+        stack.callback(cluster.kubectl, "delete", "namespace", "shop", "--wait=false")
+        galera = Galera(node)
+        galera.wait_healthy()
+        galera.query("CREATE TABLE marks (id int PRIMARY KEY); INSERT INTO marks VALUES (1)")
         shop.wait_healthy()
         stack.enter_context(cluster.fully_guarded(edition=True))
         flux = Flux(cluster, node, tools, stack)
@@ -86,8 +96,11 @@ def test_thirty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Nod
             write_all()
             flux.sync()
         shop.wait_healthy()
-        assert all(database.takes_writes(timeout=30) for database in databases)
-        writes = (write for name in (shop.namespace, ETCD.name, MYSQL.name) for write in cluster.audit.writes(name))
+        assert all(database.takes_writes(timeout=90) for database in databases)
+        cluster.kubectl("rollout", "status", "--namespace=shop", "statefulset/galera", "--timeout=5m")
+        assert galera.query("INSERT INTO marks VALUES (2); SELECT id FROM marks") == ["1", "2"]
+        namespaces = [shop.namespace, *(workload["metadata"]["namespace"] for workload in workloads)]
+        writes = (write for name in namespaces for write in cluster.audit.writes(name))
         assert not [str(write) for write in writes if write.is_denied]
         assert not warnings()
 

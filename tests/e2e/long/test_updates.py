@@ -17,7 +17,7 @@ from harness.galera import Galera
 from harness.node import Node, Object
 from harness.system import attempt, run, until
 from long.kills.database import Database
-from long.kills.layout import Layout, manifest
+from long.kills.layout import LAYOUTS, Layout, manifest
 from long.kills.lone import DEBIAN, LonePostgres
 
 
@@ -59,8 +59,9 @@ def guarded(node: Node, installation: Firebreak) -> Iterator[None]:
 class User:
     """Runs kubectl in the namespace of a database, and follows what firebreak prints."""
 
-    def __init__(self, node: Node, namespace: str, workload: str) -> None:
+    def __init__(self, node: Node, namespace: str, workload: str, container: str = "") -> None:
         self._node = node
+        self._container = container
         self._namespace = namespace
         self.workload = workload
 
@@ -74,7 +75,7 @@ class User:
         return ["patch", self.workload, f"--patch={json.dumps({'spec': spec})}"]
 
     def change_server(self, container: Object, **pod: object) -> list[str]:
-        containers = [{"name": self._namespace} | container]
+        containers = [{"name": self._container} | container]
         return self.patch({"template": {"spec": {"containers": containers, **pod}}})
 
     def silently(self, arguments: list[str]) -> None:
@@ -130,7 +131,7 @@ class User:
 @contextmanager
 def running(node: Node, layout: Layout, kind: str = "statefulset") -> Iterator[tuple[Database, User]]:
     database = Database(node, layout)
-    user = User(node, layout.name, f"{kind}/db")
+    user = User(node, layout.name, f"{kind}/db", container=layout.system)
     try:
         database.create()
         user.ordinary_updates()
@@ -210,6 +211,69 @@ def test_mysql_starts_without_its_data_when_the_volume_moves(node: Node) -> None
         user.wait_for_rollout()
         assert database.takes_writes(timeout=60)
 
+        # The printed way: copy the data first.
+        user.forget_confirmations()
+        user.admitted(user.scale(0), "is down until it is scaled up again")
+        user.silently(["wait", "--for=delete", "pod/db-0"])
+        volume = node.get("pvc", "--namespace=mysql", "data-db-0")["spec"]["volumeName"]
+        path = node.get("pv", volume)["spec"]["hostPath"]["path"]
+        node.run("install", "--directory", "--owner=65534", f"{path}/copied")
+        node.run("cp", "--archive", f"{path}/mysql", f"{path}/copied")
+        user.force(mount("copied"), "copy the data first")
+        user.silently(user.scale(1))
+        user.wait_for_rollout()
+        assert database.takes_writes(timeout=60)
+        acknowledged = database.acknowledged_rows()
+        query = ["/shared/mysql/conda/bin/mysql", "--host=127.0.0.1", "--user=app", "-NBe", "TABLE app.writes"]
+        assert acknowledged <= {int(row) for row in user.kubectl("exec", "db-0", "--", *query).stdout.split()}
+
+
+def test_patroni_stops_writing_when_a_scale_down_takes_its_synchronous_standbys(node: Node) -> None:
+    with running(node, LAYOUTS["zalando-3-strict"]) as (database, user):
+        user.force(user.scale(1), "QuorumLost")
+        assert not database.takes_writes(timeout=30)
+        user.forget_confirmations()
+        user.silently(user.scale(3))
+        user.wait_for_rollout()
+        assert database.takes_writes(timeout=120)
+
+
+def test_paused_patroni_survives_a_scale_down_only_after_a_switchover(node: Node) -> None:
+    with running(node, LAYOUTS["patroni-3-synchronous"]) as (database, user):
+
+        def patronictl(*arguments: str) -> None:
+            command = ["exec", "db-0", "--", "patronictl", "--config-file=/tmp/patroni.yaml", *arguments]
+            user.kubectl(*command).check_returncode()
+
+        def switch_to(member: str) -> None:
+            def is_primary() -> bool:
+                leaders = user.kubectl("get", "pods", "--selector=role in (master,primary)", "--output=name").stdout
+                if leaders.split() == [f"pod/{member}"]:
+                    return True
+                patronictl("failover", f"--candidate={member}", "--force")
+                return False
+
+            until(f"{member} to be the primary", is_primary, timeout=120, interval=5)
+            assert database.takes_writes(timeout=30)
+
+        patronictl("edit-config", "--set=synchronous_mode=false", "--force")
+        switch_to("db-2")
+        patronictl("pause", "--wait")
+        user.force(user.scale(2), "PrimaryAtRisk")
+        # The lease of a leader lasts 30 seconds.
+        assert not database.takes_writes(timeout=40)
+        user.forget_confirmations()
+        user.silently(user.scale(3))
+        patronictl("resume")
+        user.wait_for_rollout()
+
+        switch_to("db-2")
+        patronictl("pause", "--wait")
+        user.denied(user.scale(2), "first make a member that stays healthy, and the primary")
+        switch_to("db-0")
+        user.silently(user.scale(2))
+        assert database.takes_writes(timeout=10)
+
 
 def test_postgres_is_harmed_by_each_update_that_is_denied(node: Node) -> None:
     with running(node, POSTGRES, "deployment") as (database, user):
@@ -233,6 +297,15 @@ def test_postgres_is_harmed_by_each_update_that_is_denied(node: Node) -> None:
         user.forget_confirmations()
         user.silently(user.change_server({}, nodeSelector=None))
         recovers()
+        # The printed way: first give it a node that fits.
+        user.denied(user.change_server({}, nodeSelector={"disk": "fast"}), "first give it a node that fits")
+        node.kubectl("label", "nodes", "--all", "disk=fast")
+        time.sleep(1)
+        user.silently(user.change_server({}, nodeSelector={"disk": "fast"}))
+        recovers()
+        user.silently(user.change_server({}, nodeSelector=None))
+        recovers()
+        node.kubectl("label", "nodes", "--all", "disk-")
 
         user.silently(user.patch({"strategy": {"type": "RollingUpdate"}}))
         user.follow(user.denied(version("15.2", DEBIAN), "VolumeShared"), "kubectl patch")
@@ -250,6 +323,31 @@ def test_postgres_is_harmed_by_each_update_that_is_denied(node: Node) -> None:
         user.wait_for_rollout()
         database.takes_writes(timeout=10)
         assert missing_rows(), "two servers on one claim lost nothing"
+
+
+def test_postgres_keeps_its_rows_through_a_major_upgrade_by_the_printed_way(node: Node) -> None:
+    with running(node, POSTGRES, "deployment") as (database, user):
+
+        def as_client(script: str) -> str:
+            result = user.kubectl("exec", "client", "--", "env", "PGHOST=db", "PGUSER=postgres", "sh", "-ec", script)
+            assert result.returncode == 0, result.stderr
+            return result.stdout
+
+        settings = {"BINARIES": "/shared/postgres/conda/bin", "PGDATA": "/data0/pg17"}
+        environment = [{"name": name, "value": value} for name, value in settings.items()]
+        upgrade = user.change_server({"image": "postgres:17.0", "env": environment})
+        denial = user.denied(upgrade, "first take a backup, and follow the engine's upgrade procedure")
+        # PostgreSQL's simplest procedure: stop the writes, dump, and load that into a new directory.
+        as_client("psql -c 'ALTER SYSTEM SET default_transaction_read_only = on' -c 'SELECT pg_reload_conf()'")
+        assert not database.takes_writes(timeout=2)
+        as_client(f"{DEBIAN}/pg_dump --file=/tmp/dump.sql")
+        user.follow(denial, "kubectl annotate")
+        user.admitted(upgrade, "as confirmed")
+        user.wait_for_rollout()
+        until("the new server", lambda: as_client("psql -Atc 'SHOW server_version'").startswith("17"))
+        as_client("psql --single-transaction --set=ON_ERROR_STOP=1 --file=/tmp/dump.sql")
+        assert database.takes_writes(timeout=30)
+        assert database.acknowledged_rows() <= {int(row) for row in as_client("psql -Atc 'TABLE writes'").split()}
 
 
 def test_etcd_loses_its_quorum_with_a_node_unless_that_is_drained_first(node: Node) -> None:

@@ -285,6 +285,37 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
     );
 }
 
+#[test]
+fn last_confirming_standby_is_an_outage_only_if_writes_wait_for_it_without_end() {
+    for (durability, answer) in
+        [("required", "A database goes down"), ("preferred", "every database keeps serving")]
+    {
+        let mut world = World::with_postgres(&[0, 1]);
+        let synchronous = json!({"method": "any", "number": 1, "dataDurability": durability});
+        world.patch("pg", &json!({"spec": {"postgresql": {"synchronous": synchronous}}}));
+        world.assert_answer("n1", 0, answer);
+    }
+
+    // Semi-synchronous replication goes on alone after its timeout.
+    let mut world = World::with_zones(&[0, 1]);
+    let spec = json!({"replicas": 2, "replication": {"enabled": true}});
+    let status =
+        json!({"currentPrimary": "maria-0", "conditions": [{"type": "Ready", "status": "True"}]});
+    world.add(
+        "k8s.mariadb.com/v1alpha1",
+        "MariaDB",
+        "maria",
+        json!({"spec": spec, "status": status}),
+    );
+    for (node, role) in ["primary", "replica"].into_iter().enumerate() {
+        let labels = json!({"app.kubernetes.io/name": "mariadb", "app.kubernetes.io/instance": "maria",
+            "k8s.mariadb.com/role": role, "statefulset.kubernetes.io/pod-name": format!("maria-{node}")});
+        world.pod(&format!("maria-{node}"), node, &labels);
+    }
+    world.assert_answer("n1", 0, "every database keeps serving");
+    world.assert_answer("n0,n1", 1, "MariaDB db/maria");
+}
+
 /// A former primary of CloudNativePG 1.30 did not start while its bucket was down.
 #[test]
 fn failing_archive_blocks_no_standby_and_puts_the_primary_last() {

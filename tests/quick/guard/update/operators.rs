@@ -99,6 +99,20 @@ fn surprises_in_a_resource_are_denied() {
 }
 
 #[test]
+fn minor_upgrade_hides_no_other_change_of_the_same_update() {
+    let upgrade = |other: Value| {
+        update(&merged(json!({"imageName": "ghcr.io/cloudnative-pg/postgresql:16.4"}), &other))
+    };
+    assert_silent(&upgrade(json!({"logLevel": "warning"})));
+    assert_warned(&upgrade(json!({"instances": 1})), "with one member");
+    assert_denied(&upgrade(json!({"plugins": null})), "BackupsStopped");
+    assert_denied(
+        &upgrade(json!({"affinity": {"nodeSelector": {"disk": "fast"}}})),
+        "MemberUnschedulable",
+    );
+}
+
+#[test]
 fn archive_of_another_database_is_denied_by_whichever_object_names_it() {
     let copy = |fields: Value| {
         merged(object(CNPG, "Cluster", "copy", &json!({"spec": {"instances": 1}})), &fields)
