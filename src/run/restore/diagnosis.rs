@@ -125,6 +125,20 @@ pub(crate) fn last_transaction(log: &str) -> Option<Timestamp> {
     rest.split(['"', '\n']).next()?.trim().parse().ok()
 }
 
+/// Returns the last WAL segment that PostgreSQL found in the archive, once it has stopped looking for more.
+pub(crate) fn final_segment(log: &str) -> Option<&str> {
+    last_segment(log).filter(|_| log.contains("redo done at"))
+}
+
+/// Whether a WAL segment comes before another one, on whichever timeline.
+pub(crate) fn is_earlier_segment(one: &str, other: &str) -> bool {
+    const TIMELINE_LEN: usize = 8;
+    // Other files in an archive have a suffix, and do not show how far its log reaches.
+    one.len() == SEGMENT_NAME_LEN
+        && other.len() == SEGMENT_NAME_LEN
+        && one.get(TIMELINE_LEN..) < other.get(TIMELINE_LEN..)
+}
+
 /// Returns the last WAL segment that PostgreSQL restored. CloudNativePG logs JSON, which escapes
 /// the quotes around its name.
 fn last_segment(log: &str) -> Option<&str> {
@@ -138,6 +152,24 @@ fn last_segment(log: &str) -> Option<&str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn gap_needs_a_finished_replay_and_a_later_whole_segment() {
+        let restoring = r#"LOG: restored log file "000000020000000000000009" from archive"#;
+        assert_eq!(final_segment(restoring), None);
+        let log = format!("{restoring}\nLOG: redo done at 0/9000110");
+        let last = final_segment(&log).unwrap();
+        for (archived, is_gap) in [
+            ("00000002000000000000000A", true),
+            ("000000020000000100000000", true),
+            ("000000020000000000000009", false),
+            ("000000030000000000000009", false),
+            ("00000002000000000000000A.partial", false),
+            ("00000003.history", false),
+        ] {
+            assert_eq!(is_earlier_segment(last, archived), is_gap, "{archived}");
+        }
+    }
 
     #[test]
     fn random_log_is_never_quoted() {

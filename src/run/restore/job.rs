@@ -14,7 +14,7 @@ use crate::model::inventory::RESTORE_DRILL_LABEL;
 pub(super) const JOB: Kind = ("batch", "v1", "Job");
 
 /// Variable with the point in time, which is empty for the latest backup.
-const POINT_IN_TIME_VARIABLE: &str = "FIREBREAK_POINT_IN_TIME";
+pub(crate) const POINT_IN_TIME_VARIABLE: &str = "FIREBREAK_POINT_IN_TIME";
 /// Variable with the name of the backup. It is not set for the latest.
 pub(crate) const BACKUP_VARIABLE: &str = "FIREBREAK_BACKUP";
 

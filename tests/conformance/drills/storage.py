@@ -79,9 +79,17 @@ def delete(cluster: Cluster, key: str) -> None:
 @contextmanager
 def damaged(cluster: Cluster, key: str) -> Iterator[None]:
     """Overwrites a file for a while."""
+    with missing(cluster, key):
+        write(cluster, key, "not what was backed up")
+        yield
+
+
+@contextmanager
+def missing(cluster: Cluster, key: str) -> Iterator[None]:
+    """Deletes a file for a while."""
     with NamedTemporaryFile() as copy:
         subprocess.run([*cluster.enter, "kubectl", "get", f"--raw={BUCKET}/{key}"], stdout=copy, check=True)
-        write(cluster, key, "not what was backed up")
+        delete(cluster, key)
         try:
             yield
         finally:

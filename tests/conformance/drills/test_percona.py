@@ -1,14 +1,18 @@
-"""Drills with Percona's restore controller. Its database cannot run here, so the test plays its cluster controller."""
+"""Percona's restore controller. Its database cannot run here, so the test plays its cluster controller."""
 
+import re
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from concurrent.futures import ThreadPoolExecutor
+from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 import yaml
 
 from conformance.cluster import PERCONA, S3, Cluster
 from conformance.drills import storage
-from conformance.drills.drill import Drill, Namespace
+from conformance.drills.drill import Namespace
+from harness.advice import Shell
 from harness.results import Results
 from harness.system import until
 
@@ -37,8 +41,7 @@ def namespace(with_storage: Cluster) -> Iterator[Namespace]:
     namespace.delete()
 
 
-def start_cluster(drill: Drill) -> None:
-    namespace, name = drill.namespace, drill.instance
+def start_cluster(namespace: Namespace, name: str) -> None:
     spec = until("the scratch cluster", lambda: namespace.get(CLUSTERS, name))["spec"]
     labels = {
         "instance": name,
@@ -58,7 +61,7 @@ def start_cluster(drill: Drill) -> None:
 @pytest.mark.parametrize("expected", ["Aborted (UserAbort)", "Failed (RestoreFailed)"], ids=["stopped", "failed"])
 def test_percona_drill_closes(expected: str, namespace: Namespace, results: Results) -> None:
     drill = namespace.start({})
-    start_cluster(drill)
+    start_cluster(namespace, drill.instance)
     drill.wait_for_restore()
     [job] = namespace.get("jobs", f"--selector=app.kubernetes.io/instance={drill.instance}")["items"]
     assert job["metadata"]["finalizers"] == ["internal.percona.com/keep-job"]
@@ -75,3 +78,39 @@ def test_percona_drill_closes(expected: str, namespace: Namespace, results: Resu
     assert expected.startswith("Aborted") or pods == job["spec"]["backoffLimit"] + 1
     title = f"Percona's restore controller {namespace.cluster.versions()[PERCONA]}"
     results.add(title, reported, f"pods of the Job: {pods}; nothing left")
+
+
+@pytest.mark.tools(PERCONA, S3)
+@pytest.mark.parametrize("to_time", [False, True], ids=["backup", "time"])
+def test_controller_starts_the_restore_of_the_command(to_time: bool, namespace: Namespace, tmp_path: Path) -> None:
+    shell = Shell(namespace.cluster.enter, tmp_path)
+    restore = f"firebreak restore {namespace.name}/source --backup nightly"
+    if to_time:
+        backup = "perconaxtradbclusterbackup/nightly"
+        moment = datetime.fromisoformat(namespace.get(backup)["status"]["completed"]) + timedelta(seconds=1)
+        until("that time to pass", lambda: datetime.now(UTC) > moment)
+        namespace.patch(f"{CLUSTERS}/source", {"spec": {"backup": {"pitr": {"enabled": True, "storageName": "main"}}}})
+        namespace.patch(backup, {"status": {"latestRestorableTime": f"{moment:%FT%TZ}"}}, "--subresource=status")
+        restore = f"firebreak restore {namespace.name}/source --to {moment:%FT%TZ}"
+    # kubectl rejects a field that the CRD lacks.
+    manifests = shell.run(f"{restore} --dry-run")
+    namespace.kubectl("create", "--dry-run=server", "--validate=strict", "--filename=-", stdin=manifests)
+    [name] = set(re.findall(r"restore-[0-9a-f]{12}", manifests))
+
+    def restore_job() -> list[str]:
+        return namespace.kubectl("get", "jobs", f"--selector=app.kubernetes.io/instance={name}", "-oname").split()
+
+    with ThreadPoolExecutor() as pool:
+        command = pool.submit(shell.run, f"{restore} --yes --timeout 10m", exit_code=1)
+        start_cluster(namespace, name)
+        until("the controller to accept the restore", restore_job, timeout=180)
+        request = namespace.get("perconaxtradbclusterrestore", name)
+        assert ("pitr" in request["spec"]) == to_time
+        assert request["status"]["state"] != "Failed", request["status"]
+        # Its Job finds no server, so the restore fails, and the command discards the copy.
+        until("its deletion", lambda: "deletionTimestamp" in namespace.get(CLUSTERS, name)["metadata"], timeout=600)
+        assert namespace.get(CLUSTERS, name)["spec"]["secretsName"] != "source-secrets"
+        namespace.kubectl("delete", "pvc", f"datadir-{name}-pxc-0", "--wait=false", "--ignore-not-found")
+        namespace.patch(f"{CLUSTERS}/{name}", {"metadata": {"finalizers": None}})
+        assert "was not restored" in command.result()
+    until("nothing to be left", lambda: name not in namespace.kubectl("get", f"{namespace.resource},jobs,pods,pvc"))

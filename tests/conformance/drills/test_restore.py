@@ -141,6 +141,32 @@ def test_time_out_of_reach_is_refused_with_the_nearest_one(original: Original, s
     original.assert_no_copy()
 
 
+def test_gap_in_the_archive_is_named_with_the_time_before_it(original: Original, shell: Shell) -> None:
+    namespace = original.namespace
+    original.archive()
+    time.sleep(3)
+    original.archive()
+    time.sleep(1)
+    segment = original.sql("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
+    original.archive()
+    time.sleep(2)
+    moment = int(time.time())
+    time.sleep(2)
+    original.archive()
+    [key] = (key for key in storage.files(namespace.cluster, namespace.name) if f"/{segment}" in key)
+    with storage.missing(namespace.cluster, key):
+        failure = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes", exit_code=1)
+        assert "its archive has a gap" in failure
+        assert "its archive has a gap" in shell.run(f"{original.restore} --drill", exit_code=1)
+        original.assert_no_copy()
+        nearest = printed(failure, "firebreak restore")
+        output = shell.run(f"{nearest} --yes")
+    [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
+    original.assert_rows_up_to(int(datetime.fromisoformat(nearest.split()[-1]).timestamp()), copy)
+    shell.follow(output, "--discard")
+    original.assert_no_copy()
+
+
 def test_wrong_key_and_emptied_bucket_fail_and_leave_nothing(original: Original, shell: Shell) -> None:
     namespace = original.namespace
     settings = "[global]\nrepo1-s3-key=backups\nrepo1-s3-key-secret=wrong\n"

@@ -1,4 +1,4 @@
-"""`firebreak restore` across a failover and from a chosen dump, in a cluster without firebreak."""
+"""`firebreak restore` across a failover, as a team, and from a chosen dump, in a cluster without firebreak."""
 
 import json
 import re
@@ -10,15 +10,16 @@ from pathlib import Path
 import pytest
 import yaml
 
-from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, S3, Cluster
+from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, CRUNCHY, S3, Cluster
 from conformance.drills.library.databases import MySQL
 from conformance.drills.library.stack import SIZED
 from conformance.drills.replicated import CLUSTERS, Replicated
-from conformance.drills.test_restore import printed
+from conformance.drills.source import OPERATORS, ROWS
+from conformance.drills.test_restore import Original, printed
 from harness import images
 from harness.advice import Shell
 from harness.node import Node
-from harness.system import until
+from harness.system import REPOSITORY, until
 
 pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, S3)
 
@@ -74,6 +75,63 @@ def test_time_after_a_failover_has_the_rows_of_both_primaries(bare: Cluster, she
     database.delete()
 
 
+def team_shell(original: Original, directory: Path) -> Shell:
+    """Returns the shell of a user who has the guide's Role in the database's namespace, and nothing else."""
+    namespace, cluster = original.namespace, original.namespace.cluster
+    [role] = re.findall(r"```yaml\n(.*?)```", (REPOSITORY / "docs/guides/restore.md").read_text(), re.DOTALL)
+    namespace.kubectl("create", "--filename=-", stdin=role)
+    namespace.kubectl("create", "serviceaccount", "owner")
+    for kind, name in (("role", "firebreak-restore"), ("clusterrole", "edit")):
+        namespace.kubectl("create", "rolebinding", name, f"--{kind}={name}", f"--serviceaccount={namespace.name}:owner")
+    config = json.loads(cluster.kubectl("config", "view", "--minify", "--flatten", "--output=json"))
+    config["users"][0]["user"] = {"token": namespace.kubectl("create", "token", "owner").strip()}
+    (directory / "kubeconfig").write_text(json.dumps(config))
+    return Shell([*cluster.enter, f"KUBECONFIG={directory}/kubeconfig"], directory)
+
+
+@pytest.mark.tools(CRUNCHY, S3)
+def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_path: Path) -> None:
+    if CRUNCHY not in bare.versions():
+        pytest.skip(f"not installed: {CRUNCHY}")
+    original = Original(bare, OPERATORS[0])
+    namespace = original.namespace
+    shell = team_shell(original, tmp_path)
+    assert shell.attempt("kubectl get nodes").returncode != 0
+    first = original.server("source")["metadata"]["name"]
+    scale = json.dumps([{"op": "add", "path": "/spec/instances/0/replicas", "value": 2}])
+    namespace.kubectl("patch", "postgresclusters/source", "--type=json", f"--patch={scale}")
+    standbys = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND usename = '_crunchyrepl'"
+    until("a standby", lambda: original.sql(standbys), timeout=300, interval=2)
+    namespace.kubectl("exec", first, "--container=database", "--", "patronictl", "switchover", "--force")
+    until("another primary", lambda: original.server("source")["metadata"]["name"] not in (first, "absent"))
+    until("a write", lambda: original.sql("INSERT INTO orders VALUES (0) RETURNING id"), timeout=120)
+    time.sleep(1)
+    moment = int(time.time())
+    time.sleep(1)
+    original.sql("DROP TABLE orders")
+    original.archive()
+
+    output = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes")
+    count = "SELECT count(*) FROM orders"
+    assert int(shell.run(f"echo '{count}' | {printed(output, ' -it ')} -At 2>/dev/null")) == ROWS + 1
+    shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
+    assert original.sql(count) == str(ROWS + 1)
+    shell.follow(output, "--discard")
+    original.assert_no_copy()
+    shell.follow(shell.run(f"{printed(output, '--new-database')} --yes"), "kubectl get")
+    assert original.psql("source-restored", "-Atc", count, "source") == str(ROWS + 1)
+    shell.run(f"firebreak backups {namespace.name}/source-restored")
+
+    info = ["exec", first, "--container=database", "--", "pgbackrest", "info", "--output=json"]
+    label = json.loads(namespace.kubectl(*info))[0]["backup"][0]["label"]
+    output = shell.run(f"{original.restore} --backup {label} --yes")
+    [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
+    # The backup itself is older than the table.
+    assert original.psql(copy, "-Atc", "SELECT to_regclass('orders') IS NULL", "source") == "t"
+    shell.follow(output, "--discard")
+    namespace.delete()
+
+
 def test_table_comes_back_from_a_chosen_dump(bare: Cluster, node: Node, shell: Shell) -> None:
     node.load(images.mysql())
     mysql = MySQL(bare)
@@ -94,7 +152,10 @@ def test_table_comes_back_from_a_chosen_dump(bare: Cluster, node: Node, shell: S
     assert "a dump has only" in shell.run(f"{restore} --to '1m ago' --yes", exit_code=1)
     assert "was not restored" in shell.run(f"{restore} --backup absent.sql --yes", exit_code=1)
     output = shell.run(f"{restore} --backup {dump} --yes")
-    shell.run(printed(output, "mysqldump").replace("TABLE", "orders"))
+    shell.run(printed(output, "TABLE").replace("TABLE", "orders"))
+    assert mysql.query("SELECT count(*) FROM orders") == rows
+    mysql.query("DELETE FROM orders")
+    shell.run(printed(output, "--routines"))
     assert mysql.query("SELECT count(*) FROM orders") == rows
     shell.follow(output, "--discard")
     assert "restore-" not in mysql.kubectl("get", "jobs,pods,networkpolicies")

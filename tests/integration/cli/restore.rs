@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
+use super::console::Console;
+use crate::support::command::TempDir;
 use crate::support::shop::assert_output;
 use crate::support::stored_cluster::StoredCluster;
 
@@ -174,6 +176,36 @@ async fn new_database_has_all_members_and_an_archive_and_a_schedule_of_its_own()
             .starts_with("db-as-next-")
     );
     assert_eq!(cluster.find("/next-nightly")["spec"]["cluster"]["name"], "next");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn suggested_name_of_a_new_database_is_free() {
+    let earlier = object(
+        "postgresql.cnpg.io/v1",
+        "Cluster",
+        "db-restored",
+        json!({"spec": {"instances": 1}}),
+    );
+    let cluster = StoredCluster::start(cnpg().into_iter().chain([earlier])).await;
+    cluster.control(start_restored);
+    assert_output(&cluster.run(&format!("{TO} --yes")), 0, &["--new-database db-restored-2"]);
+}
+
+#[test]
+fn console_shows_the_reachable_times_and_the_command() {
+    let page = |objects: &[Value]| {
+        let list = json!({"apiVersion": "v1", "kind": "List", "items": objects});
+        let directory = TempDir::with(&[("world.json", &list.to_string())]);
+        let world = format!("--world={}/world.json", directory.path().display());
+        Console::start(&["ui", &world, "--now=2026-11-23T10:00:00Z"]).text("database?name=shop/db")
+    };
+    let mut objects = cnpg();
+    let text = page(&objects);
+    for part in ["the last archived write", "firebreak restore shop/db --to"] {
+        assert!(text.contains(part), "{text}");
+    }
+    objects[0]["spec"]["backup"] = Value::Null;
+    assert!(!page(&objects).contains("firebreak restore"));
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -17,10 +17,15 @@ use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::dynamic::ApiError;
 use crate::run::observed::Member;
 use crate::run::restore::copy::RESTORED_FROM;
-use crate::run::restore::diagnosis::{diagnose, last_transaction};
+use crate::run::restore::diagnosis::{
+    diagnose, final_segment, is_earlier_segment, last_transaction,
+};
 use crate::run::restore::fields::items;
 use crate::run::restore::progress::{Instance, Progress};
-use crate::run::restore::reason::{DENIED, Ending, PAST_POINT_IN_TIME, RESTORE_TIMED_OUT};
+use crate::run::restore::reason::{
+    DENIED, Ending, PAST_POINT_IN_TIME, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED,
+    RESTORE_TIMED_OUT,
+};
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
@@ -29,11 +34,14 @@ pub(super) struct Restored {
     pub(super) server: Option<Server>,
     pub(super) took: Duration,
     pub(super) last_transaction: Option<Timestamp>,
+    /// Says where the archive has a gap, at which a restore of all of it has ended.
+    pub(super) gap: Option<String>,
 }
 
 pub(super) struct Failure {
     pub(super) ending: Ending,
     pub(super) last_transaction: Option<Timestamp>,
+    pub(super) has_met_gap: bool,
 }
 
 /// What the logs of the restore have shown so far. An operator deletes its Job soon after the end.
@@ -41,6 +49,24 @@ pub(super) struct Failure {
 struct Logs {
     read_pods: BTreeSet<String>,
     last_transaction: Option<Timestamp>,
+    final_segment: Option<String>,
+}
+
+impl Logs {
+    fn read(&mut self, log: &str) {
+        self.last_transaction = last_transaction(log).or(self.last_transaction);
+        if let Some(segment) = final_segment(log) {
+            self.final_segment = Some(segment.to_owned());
+        }
+    }
+
+    /// Says so if the replay has ended before a segment that was archived when it started.
+    fn gap_before(&self, archived: &str) -> Option<String> {
+        let last = self.final_segment.as_ref().filter(|last| is_earlier_segment(last, archived))?;
+        Some(format!(
+            "its archive has a gap: the segment after {last} is missing, although the primary has archived up to {archived}"
+        ))
+    }
 }
 
 impl Restorer<'_, '_> {
@@ -52,7 +78,7 @@ impl Restorer<'_, '_> {
         if let Some((pod, containers)) = instance.suspect(Timestamp::now()) {
             let log = client.logs(self.namespace, pod, &containers).await;
             instance.diagnosis = diagnose(&log);
-            logs.last_transaction = last_transaction(&log).or(logs.last_transaction);
+            logs.read(&log);
         }
         for pod in instance.pods.iter().filter(|pod| pod.value()["status"]["phase"] == "Succeeded")
         {
@@ -62,7 +88,7 @@ impl Restorer<'_, '_> {
                 let containers: Vec<&str> =
                     containers.filter_map(|own| own["name"].as_str()).collect();
                 let log = client.logs(self.namespace, name, &containers).await;
-                logs.last_transaction = last_transaction(&log).or(logs.last_transaction);
+                logs.read(&log);
             }
         }
         Ok(instance)
@@ -121,7 +147,12 @@ impl Restorer<'_, '_> {
         Ok(Some(text))
     }
 
-    pub(super) async fn follow(&self, plan: &Plan) -> anyhow::Result<Result<Restored, Failure>> {
+    /// Restores a plan. `archived` is the last segment that the archive should have.
+    pub(super) async fn follow(
+        &self,
+        plan: &Plan,
+        archived: Option<&str>,
+    ) -> anyhow::Result<Result<Restored, Failure>> {
         if self.args.drill.is_none() {
             let again = self.command(&self.args.database.1, &plan.options);
             self.session.say(&format!(
@@ -132,6 +163,16 @@ impl Restorer<'_, '_> {
         let mut logs = Logs::default();
         let result = self.wait_until_up(plan, &mut logs).await?;
         let last_transaction = logs.last_transaction;
+        let is_cut_short = match &result {
+            Ok(_) => plan.target == Target::Latest,
+            Err(ending) => ending.reason == POINT_IN_TIME_NOT_REACHED,
+        };
+        let gap = archived.filter(|_| is_cut_short).and_then(|archived| logs.gap_before(archived));
+        // A user may still need what came before the gap, and a drill is there to find it.
+        if let Some(gap) = gap.as_ref().filter(|_| result.is_err() || self.args.drill.is_some()) {
+            let ending = Ending::new(RESTORE_FAILED, gap.clone());
+            return Ok(Err(Failure { ending, last_transaction, has_met_gap: true }));
+        }
         let ending = match (result, &plan.target, last_transaction) {
             (Err(ending), ..) => ending,
             (Ok(_), Target::Time(time), Some(last)) if last > *time => Ending::new(
@@ -144,10 +185,10 @@ impl Restorer<'_, '_> {
                     container: own.container,
                     is_postgres: plan.is_postgres,
                 });
-                return Ok(Ok(Restored { server, took: started.elapsed(), last_transaction }));
+                return Ok(Ok(Restored { server, took: started.elapsed(), last_transaction, gap }));
             }
         };
-        Ok(Err(Failure { ending, last_transaction }))
+        Ok(Err(Failure { ending, last_transaction, has_met_gap: false }))
     }
 
     /// Prints one line for each change of state. Returns the pod of the server, if the restore has one.

@@ -130,7 +130,13 @@ impl Restorer<'_, '_> {
         if !args.yes && args.drill.is_none() {
             self.session.ask()?;
         }
-        let outcome = Box::pin(self.follow(&plan)).await?;
+        // An earlier run has read the archive when that was shorter, and a named backup is restored without it.
+        let archived = if earlier_run.is_some() || args.backup.is_some() {
+            None
+        } else {
+            self.last_archived_segment(&original).await
+        };
+        let outcome = Box::pin(self.follow(&plan, archived.as_deref())).await?;
         if args.drill.is_some() {
             return Box::pin(self.finish_drill(&original, &plan, outcome)).await;
         }

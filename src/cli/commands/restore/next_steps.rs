@@ -20,14 +20,30 @@ use crate::run::supervise::stop::kubectl_name;
 
 impl Restored {
     fn describe_end(&self, plan: &Plan) -> String {
-        match self.last_transaction {
+        let last = match self.last_transaction {
             // Only PostgreSQL logs it, and only when it replays its log.
             None if !plan.is_postgres || plan.spec.job.is_some() => String::new(),
             Some(time) => format!("\nThe last transaction in it is from {}.", show_time(time)),
             None => "\nThe time of its last transaction is unknown, because no log of the restore shows one."
                 .to_owned(),
+        };
+        match &self.gap {
+            Some(gap) => format!("{last}\nIt LACKS the later writes, because {gap}."),
+            None => last,
         }
     }
+}
+
+/// Returns a name for the database that replaces the original, which no other one in its namespace has.
+fn unused_name(original: &Original<'_>) -> String {
+    let groups = || original.inventory.groups_in(&original.database.group.namespace);
+    let mut name = format!("{}-restored", original.name());
+    let mut number = 1;
+    while groups().any(|(_, group)| group.name == name) {
+        number += 1;
+        name = format!("{}-restored-{number}", original.name());
+    }
+    name
 }
 
 impl Restorer<'_, '_> {
@@ -51,18 +67,15 @@ impl Restorer<'_, '_> {
                 self.exec_command(server, " -it", client)
             ));
             if self.args.new_database.is_none() {
-                steps.extend(self.copying_step(original, server, &database).await);
+                steps.extend(self.copying_steps(original, plan, server, &database).await);
             }
         }
         if self.args.new_database.is_some() {
             steps.extend(self.finish_new_database(original, plan).await?);
         } else {
-            if plan.method.drill().is_some_and(|drill| drill.replacement.is_some()) {
-                let options = format!(
-                    "{} --new-database {}-restored",
-                    plan.target.options(),
-                    original.name()
-                );
+            if plan.has_replacement() {
+                let options =
+                    format!("{} --new-database {}", plan.target.options(), unused_name(original));
                 steps.push(format!(
                     "To make this data the database, with all members and backups of its own, restore it under a real name:\n{}",
                     self.command(original.name(), &options)
@@ -111,44 +124,49 @@ impl Restorer<'_, '_> {
         Ok(steps)
     }
 
-    /// Neither command replaces a table that exists.
-    async fn copying_step(
+    /// Returns the ways to copy data into the original.
+    async fn copying_steps(
         &self,
         original: &Original<'_>,
+        plan: &Plan,
         copy: &Server,
         database: &str,
-    ) -> Option<String> {
-        let primary = original.primary()?;
-        let (dump, load) = if copy.is_postgres {
+    ) -> Vec<String> {
+        let Some(primary) = original.primary() else { return Vec::new() };
+        // Neither dump of one table replaces a table that exists.
+        let (one_table, all_tables, load) = if copy.is_postgres {
+            let dump = self.exec_command(copy, "", "pg_dump");
+            let psql = self.exec_command(&primary, " -i", "psql");
             (
-                format!("{} --table TABLE {database}", self.exec_command(copy, "", "pg_dump")),
-                format!(
-                    "{} --single-transaction --set ON_ERROR_STOP=1 --file - {database}",
-                    self.exec_command(&primary, " -i", "psql")
-                ),
+                format!("{dump} --table TABLE {database}"),
+                format!("{dump} --clean --if-exists {database}"),
+                format!("{psql} --single-transaction --set ON_ERROR_STOP=1 --file - {database}"),
             )
         } else {
             // A dump of one database does not have its name.
             let has_other_name = original.drill.job.is_some() && database == "restored";
             let target = if has_other_name {
-                self.largest_database(&primary)
-                    .await
-                    .as_deref()
-                    .map_or("DATABASE".to_owned(), shell_quote)
+                let largest = self.largest_database(&primary).await;
+                largest.as_deref().map_or("DATABASE".to_owned(), shell_quote)
             } else {
                 database.to_owned()
             };
+            let dump = self.exec_command(copy, "", "mysqldump");
             (
-                format!(
-                    "{} --skip-add-drop-table --set-gtid-purged=OFF {database} TABLE",
-                    self.exec_command(copy, "", "mysqldump")
-                ),
+                format!("{dump} --skip-add-drop-table --set-gtid-purged=OFF {database} TABLE"),
+                format!("{dump} --routines --set-gtid-purged=OFF {database}"),
                 format!("{} {target}", self.exec_command(&primary, " -i", "mysql")),
             )
         };
-        Some(format!(
-            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name:\n  {dump} | {load}"
-        ))
+        let mut steps = vec![format!(
+            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name:\n  {one_table} | {load}"
+        )];
+        if !plan.has_replacement() {
+            steps.push(format!(
+                "To make this data the database, stop its clients and replace its tables. That LOSES every later write to them; its backups and its guard stay:\n  {all_tables} | {load}"
+            ));
+        }
+        steps
     }
 
     /// Discards a copy that has failed, and returns the lines that say why.
@@ -158,7 +176,7 @@ impl Restorer<'_, '_> {
         plan: &Plan,
         failure: &Failure,
     ) -> anyhow::Result<Vec<String>> {
-        let Failure { ending, last_transaction } = failure;
+        let Failure { ending, last_transaction, has_met_gap } = failure;
         let mut lines =
             vec![format!("{} was not restored: {}.", original.database.group, ending.message)];
         if ending.reason == RESTORE_TIMED_OUT {
@@ -182,6 +200,12 @@ impl Restorer<'_, '_> {
                 self.session.flags
             ));
         }
+        let last = last_transaction.and_then(|last| Timestamp::from_second(last.as_second()).ok());
+        // `latest` would start from a backup after the gap, if there is one.
+        if let Some(nearest) = last.filter(|_| *has_met_gap).map(Target::Time) {
+            lines.push(format!("The nearest is to restore it {}:", nearest.describe()));
+            lines.push(self.command(original.name(), &self.options_for(&nearest)));
+        }
         if ending.reason != POINT_IN_TIME_NOT_REACHED {
             return Ok(lines);
         }
@@ -195,9 +219,7 @@ impl Restorer<'_, '_> {
                 self.command(original.name(), &plan.options),
             ]);
         }
-        if let Some(last) =
-            last_transaction.and_then(|last| Timestamp::from_second(last.as_second()).ok())
-        {
+        if let Some(last) = last {
             lines.push(format!(
                 "The log could be replayed up to {}. For all of that:",
                 show_time(last)

@@ -57,6 +57,11 @@ fn stop(ending: &Ending) -> Stop {
 }
 
 impl Plan {
+    /// Whether its operator can restore into a real database too.
+    pub(super) fn has_replacement(&self) -> bool {
+        self.method.drill().is_some_and(|drill| drill.replacement.is_some())
+    }
+
     /// Returns the manifests as YAML, after a description as its comment.
     pub(super) fn manifests_after(&self, description: &str) -> anyhow::Result<String> {
         let comment = |line: &str| format!("# {}", escape_to_one_line(line));

@@ -13,10 +13,12 @@ use super::target::{Target, show_time};
 use crate::cli::inputs::session::Stop;
 use crate::model::assessment::Reach;
 use crate::run::restore::copy::RESTORED_FROM;
+use crate::run::restore::job::POINT_IN_TIME_VARIABLE;
 
 /// Returns when PostgreSQL last archived a segment, in seconds since 1970.
 const LAST_ARCHIVED: &str =
     "SELECT floor(extract(epoch FROM last_archived_time))::bigint FROM pg_stat_archiver";
+const LAST_SEGMENT: &str = "SELECT last_archived_wal FROM pg_stat_archiver";
 const PENDING_SEGMENTS: &str =
     "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'";
 /// Seconds to wait for a segment that is being archived, as right after the printed command.
@@ -29,7 +31,7 @@ fn first_second(from: Timestamp) -> Timestamp {
 
 fn reach_of(original: &Original<'_>) -> Result<Reach, String> {
     match &original.drill.job {
-        Some(job) if !job.to_string().contains("FIREBREAK_POINT_IN_TIME") => {
+        Some(job) if !job.to_string().contains(POINT_IN_TIME_VARIABLE) => {
             Err("a dump has only the data of its own time".to_owned())
         }
         Some(_) => Ok(Reach { from: None, earlier: None, until: None, gap: None }),
@@ -163,6 +165,11 @@ impl Restorer<'_, '_> {
             show_time(archived),
             self.archiving_command(&primary)
         ))
+    }
+
+    /// Returns the last file that the primary has archived. A restore that ends before it has met a gap.
+    pub(super) async fn last_archived_segment(&self, original: &Original<'_>) -> Option<String> {
+        self.query(&original.archiving_primary()?, "postgres", LAST_SEGMENT).await.ok()?.ok()?
     }
 
     /// Returns `None` if the server does not say. The restore itself then shows it, because PostgreSQL fails if its log ends early.
