@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use super::confirmation::{APPROVE, CONFIRM, annotated_object, names};
 use super::{CRD, DataLoss, subject};
 use crate::base::gitops::{self, Deployer, FIELD_MANAGER};
+use crate::base::object::ObjectRef;
 use crate::base::object::{Object, api_version};
 use crate::base::request::{Operation, Request};
 use crate::base::shell::shell_quote;
@@ -85,7 +86,11 @@ fn confirming_value(request: &Request, losses: &[&DataLoss<'_>]) -> String {
 
 /// Returns the command that gives the object of a request these annotations.
 pub(crate) fn annotate(request: &Request, annotations: &str) -> String {
-    let subject = subject(request);
+    annotate_object(&subject(request), annotations)
+}
+
+/// Returns the command that gives an object these annotations.
+pub(crate) fn annotate_object(subject: &ObjectRef, annotations: &str) -> String {
     let resource = match subject.group.as_str() {
         "" => subject.kind.to_lowercase(),
         group => format!("{}.{group}", subject.kind.to_lowercase()),

@@ -29,7 +29,7 @@ use crate::model::inventory::{
     RESTORE_DRILL_LABEL, SCRATCH_PREFIX,
 };
 use crate::operators::DatabaseOperator;
-pub(crate) use advice::{annotate, helm_rollback};
+pub(crate) use advice::{annotate, annotate_object, helm_rollback};
 pub(crate) use describe::{name_list, subject};
 pub(crate) use promise::saved_file;
 pub(crate) use removal::orphans;

@@ -15,7 +15,8 @@ use crate::guard::judge::{self, Decision, Verdict};
 use crate::guard::policy::{
     Enforcement, PolicySet, ReasonCode, UPDATES_LIMIT, Violation, override_command,
 };
-use crate::model::inventory::{GroupId, Inventory};
+use crate::model::inventory::{Group, GroupId, Inventory};
+use crate::operators::DatabaseOperator;
 
 /// Who asks for a change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -196,9 +197,10 @@ impl<'a> Case<'a> {
             open.first().and_then(|first| first.harm.database).map(|id| self.inventory.group(id));
         let confirmations = Confirmations { request: self.request, group, now: self.now };
         let mut lines = Vec::from_iter(confirmations.defect());
-        lines.extend(
-            self.how_to_confirm(&confirmations.needed_for(open.iter().map(|weighed| weighed.harm))),
-        );
+        lines.extend(self.how_to_confirm(
+            &confirmations.needed_for(open.iter().map(|weighed| weighed.harm)),
+            group,
+        ));
         let mut commands: Vec<&String> =
             open.iter().filter_map(|weighed| weighed.override_command.as_ref()).collect();
         commands.dedup();
@@ -214,7 +216,7 @@ impl<'a> Case<'a> {
         }
     }
 
-    fn how_to_confirm(self, annotations: &[(&str, String)]) -> Vec<String> {
+    fn how_to_confirm(self, annotations: &[(&str, String)], group: Option<&Group>) -> Vec<String> {
         if annotations.is_empty() {
             return Vec::new();
         }
@@ -238,9 +240,17 @@ impl<'a> Case<'a> {
         }
         let arguments: Vec<String> =
             annotations.iter().map(|(key, value)| shell_quote(&format!("{key}={value}"))).collect();
+        let mut holder = deletion::subject(request);
+        // A Scale has no annotations, and those of an operator's database are the ones of its resource.
+        if let Some(group) = group.filter(|group| {
+            request.subresource == "scale" && DatabaseOperator::of_database(group).is_some()
+        }) {
+            [holder.group, holder.kind, holder.name] =
+                [&group.api_group, &group.kind, &group.name].map(ToString::to_string);
+        }
         let mut lines = vec![
             "if you mean it, confirm that and retry".to_owned(),
-            format!("  {}", deletion::annotate(request, &arguments.join(" "))),
+            format!("  {}", deletion::annotate_object(&holder, &arguments.join(" "))),
         ];
         let is_from_git = request.old_object.as_ref().and_then(Deployer::of).is_some()
             || gitops::is_controller(&request.user.name);

@@ -249,6 +249,9 @@ fn second_replica(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> {
 /// Returns the harm of a workload that starts a server on the claim of another database.
 fn second_workload(change: &Change<'_>, own: &[Affected<'_>]) -> Option<Harm> {
     let inventory = change.inventory;
+    // Most workloads have no claim, and finding their server is what costs.
+    let volumes = change.new?.at(&["spec", "template", "spec", "volumes"])?.as_array()?;
+    volumes.iter().find(|volume| volume.get("persistentVolumeClaim").is_some())?;
     let layout = DataLayout::of(change.new?)?;
     let engine = EngineFacts(by_image(layout.image())?).base_name();
     let earlier = change.old.and_then(DataLayout::of).filter(|_| scale::replicas(change).0 > 0);
@@ -284,6 +287,10 @@ fn second_workload(change: &Change<'_>, own: &[Affected<'_>]) -> Option<Harm> {
 /// Returns the warning for a restart or a stop of a database that has no claim.
 fn of_ephemeral(change: &Change<'_>) -> Option<Harm> {
     let inventory = change.inventory;
+    let is_subject =
+        |(_, group): &(GroupId, &Group)| group.size == 1 && group.is_resource(&change.subject);
+    let (id, group) = inventory.groups_in(&change.subject.namespace).find(is_subject)?;
+    let engine = ephemeral_engine(inventory, group)?;
     let replaces_pods = change
         .versions()
         .is_some_and(|(old, new)| changes_template(old, new) && rolls_by_itself(new));
@@ -293,9 +300,6 @@ fn of_ephemeral(change: &Change<'_>) -> Option<Harm> {
     {
         return None;
     }
-    let is_subject = |(_, group): &(GroupId, &Group)| group.is_resource(&change.subject);
-    let (id, group) = inventory.groups_in(&change.subject.namespace).find(is_subject)?;
-    let engine = ephemeral_engine(inventory, group).filter(|_| group.size == 1)?;
     let is_accepted = inventory
         .definition(id)
         .is_some_and(|own| own.accepted_risks.contains_key("DataNotPersistent"));

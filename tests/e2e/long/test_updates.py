@@ -29,6 +29,12 @@ def layout(system: str, ports: list[int], replicas: int, conda: str | None = Non
 ETCD = layout("etcd", [2379, 2380], 3)
 ZOOKEEPER = layout("zookeeper", [2181, 2888, 3888], 3)
 MYSQL = layout("mysql", [3306], 1, conda="mysql-server=8.4.2")
+MYSQL_ROWS = """
+import os, pymysql
+cursor = pymysql.connect(host="db-0." + os.environ["DOMAIN"], user="app").cursor()
+cursor.execute("TABLE app.writes")
+print(*(row for (row,) in cursor))
+"""
 POSTGRES = LonePostgres(
     "postgres",
     "postgres",
@@ -224,15 +230,15 @@ def test_mysql_starts_without_its_data_when_the_volume_moves(node: Node) -> None
         user.wait_for_rollout()
         assert database.takes_writes(timeout=60)
         acknowledged = database.acknowledged_rows()
-        query = ["/shared/mysql/conda/bin/mysql", "--host=127.0.0.1", "--user=app", "-NBe", "TABLE app.writes"]
-        assert acknowledged <= {int(row) for row in user.kubectl("exec", "db-0", "--", *query).stdout.split()}
+        rows = node.kubectl("exec", "--namespace=mysql", "client", "--", "python3", "-c", MYSQL_ROWS)
+        assert not acknowledged - {int(row) for row in rows.split()}
 
 
 def test_patroni_stops_writing_when_a_scale_down_takes_its_synchronous_standbys(node: Node) -> None:
     with running(node, LAYOUTS["zalando-3-strict"]) as (database, user):
         user.force(user.scale(1), "QuorumLost")
         assert not database.takes_writes(timeout=30)
-        user.forget_confirmations()
+        user.silently(["annotate", "postgresqls.acid.zalan.do/db", "firebreak.dev/confirm-update-"])
         user.silently(user.scale(3))
         user.wait_for_rollout()
         assert database.takes_writes(timeout=120)

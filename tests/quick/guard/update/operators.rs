@@ -156,6 +156,28 @@ fn schedules_inside_a_resource_are_compared_too() {
 }
 
 #[test]
+fn scale_of_an_operators_workload_is_confirmed_on_its_resource() {
+    let spec = json!({"spec": {"numberOfInstances": 3, "patroni": {"synchronous_mode": true, "synchronous_mode_strict": true}}});
+    let resource = object("acid.zalan.do/v1", "postgresql", "db", &spec);
+    let labels = json!({"application": "spilo", "cluster-name": "db", "spilo-role": "replica"});
+    let world = guarded(World::new([resource.clone()]).with_stateful_set(
+        "db",
+        3,
+        &labels,
+        Some(&resource),
+    ))
+    .with("Pod", "db-0", &json!({"metadata": {"labels": {"spilo-role": "master"}}}));
+    let request = scale(&world.get("StatefulSet", "db"), 3, 1);
+    assert_denied(
+        &world.judge(&request),
+        "--namespace shop postgresql.acid.zalan.do/db 'firebreak.dev/confirm-update=",
+    );
+    let confirmation =
+        annotated(json!({}), &json!({"firebreak.dev/confirm-update": "2026-11-28 QuorumLost"}));
+    assert_warned(&world.with("postgresql", "db", &confirmation).judge(&request), "as confirmed");
+}
+
+#[test]
 fn write_of_the_operator_is_silent() {
     let world = cnpg();
     let old = world.get("Cluster", "orders");
