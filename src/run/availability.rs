@@ -53,6 +53,20 @@ pub(super) fn record(spec: &ExperimentRunSpec, status: &mut ExperimentRunStatus,
     }
 }
 
+/// Stores the availability of a run whose probes were to measure it.
+pub(super) fn record_measured(
+    percent: Option<f64>,
+    status: &mut ExperimentRunStatus,
+    now: Timestamp,
+) {
+    let (result, seen) = match percent {
+        Some(percent) => (CheckOutcome::Good, format!("{percent}%")),
+        None => (CheckOutcome::Unknown, COLUMN_TEXT.to_owned()),
+    };
+    status.checks.retain(|check| check.name != CHECK);
+    status.checks.push(CheckStatus { name: CHECK.to_owned(), result, seen, at: Rfc3339Time(now) });
+}
+
 /// Updates the conditions of an experiment for its last finished run.
 pub(crate) fn update_conditions(
     conditions: &mut Vec<Condition>,
@@ -60,17 +74,23 @@ pub(crate) fn update_conditions(
     status: &ExperimentRunStatus,
     now: Timestamp,
 ) {
-    if !is_unmeasured(spec, status) {
+    let measured = status
+        .checks
+        .iter()
+        .find(|check| check.name == CHECK && check.result == CheckOutcome::Good);
+    let new = if is_unmeasured(spec, status) {
+        Condition::with_status(CONDITION, true, "NoSafetyProbe", COLUMN_TEXT, None, now)
+    } else if let Some(check) = measured {
+        Condition::with_status(CONDITION, false, "Measured", &check.seen, None, now)
+    } else {
+        return conditions.retain(|condition| condition.type_ != CONDITION);
+    };
+    if conditions
+        .iter()
+        .all(|condition| condition.type_ != CONDITION || condition.message != new.message)
+    {
         conditions.retain(|condition| condition.type_ != CONDITION);
-    } else if conditions.iter().all(|condition| condition.type_ != CONDITION) {
-        conditions.push(Condition::with_status(
-            CONDITION,
-            true,
-            "NoSafetyProbe",
-            COLUMN_TEXT,
-            None,
-            now,
-        ));
+        conditions.push(new);
     }
 }
 

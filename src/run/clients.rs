@@ -9,6 +9,11 @@ use crate::base::calendar::{format_duration, format_measured};
 /// Starvation from which a run mentions it.
 const NOTABLE_STARVATION: Duration = Duration::from_secs(1);
 
+/// Starvation from which a run cannot measure, unless the downtime is `OUTAGE_PER_STARVATION` times as long.
+const DISABLING_STARVATION: Duration = Duration::from_secs(5);
+/// Only late wake-ups are counted, and each can fail a login or a statement that takes much longer than it.
+const OUTAGE_PER_STARVATION: u32 = 10;
+
 /// The inputs of a step that only the leader's probes provide.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct ClientView {
@@ -66,6 +71,26 @@ impl ClientView {
         self.measured.as_ref().map(|measured| seconds(measured.downtime_seconds))
     }
 
+    /// Says so if the probes were starved for so long that they show neither an outage nor its absence.
+    pub(crate) fn starvation(&self) -> Option<String> {
+        let starved = self.starved();
+        let is_disabling = starved >= DISABLING_STARVATION
+            && self.downtime() <= Some(starved.saturating_mul(OUTAGE_PER_STARVATION));
+        is_disabling.then(|| {
+            format!(
+                "downtime not measured: firebreak's probes were starved of CPU for {}",
+                format_measured(starved)
+            )
+        })
+    }
+
+    /// Returns the availability, if the probes have measured it throughout.
+    pub(crate) fn availability(&self) -> Option<f64> {
+        let is_whole =
+            !self.is_partial && self.wrong_database.is_none() && self.starvation().is_none();
+        Some(self.measured.as_ref().filter(|_| is_whole)?.availability_percent)
+    }
+
     /// Returns the first objective that was certainly missed, or else one that may have been.
     pub(crate) fn miss(&self) -> Option<Miss> {
         let measured = self.measured.as_ref()?;
@@ -119,6 +144,9 @@ impl ClientView {
     pub(crate) fn remarks(&self) -> Vec<String> {
         if let Some(mistake) = &self.wrong_database {
             return vec![format!("downtime not measured: {mistake}")];
+        }
+        if let Some(starvation) = self.starvation() {
+            return vec![starvation];
         }
         let mut remarks = Vec::new();
         remarks.extend(self.downtime().map(|downtime| match downtime {

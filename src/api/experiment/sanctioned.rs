@@ -371,7 +371,7 @@ pub struct SanctionedExperimentStatus {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counted_generation: Option<i64>,
     /// Conditions of the experiment. `Ready` means that it is valid and that its ticks start runs.
-    /// `AvailabilityNotMeasured` means that no probe watched the fault of its last run.
+    /// `AvailabilityNotMeasured` is true if no probe watched the fault of its last run, and otherwise has its availability.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub conditions: Vec<Condition>,
 }

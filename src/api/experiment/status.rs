@@ -96,7 +96,7 @@ pub struct ExperimentRunStatus {
     /// Time at which the current phase started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<Rfc3339Time>,
-    /// Results of the pre-flight checks, and `Availability` if no probe watched the fault.
+    /// Results of the pre-flight checks, and `Availability` with what the probes measured during the fault.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
     /// Number of consecutive observations in which all pre-flight checks passed.

@@ -9,11 +9,14 @@ use crate::api::experiment::status::{BreachStatus, InjectionStatus, RunOutcome};
 use crate::base::calendar::{format_duration, format_measured};
 use crate::run::clients::RowComparison;
 use crate::run::evidence::Partition;
+use crate::run::observed::RunSubject;
 use crate::run::replication::FaultEffect;
 
 pub(super) const NO_WRITABLE_MEMBER: &str = "NoWritableMember";
 pub(super) const NO_PRIMARY_MESSAGE: &str = "no ready member is the primary";
 pub(super) const PROBE_BREACH: &str = "ProbeBreach:";
+pub(super) const STARVED: &str = "ProbeStarved";
+pub(super) const LATE: &str = "RecoveryDeadlineExceeded";
 
 const USE_CHAOS_MESH: &str = "the network plugin leaves established connections alone, so use a NetworkChaos of Chaos Mesh with action: partition, or the suite step chaos-mesh-partition";
 
@@ -145,6 +148,21 @@ pub(super) fn different_rows(transition: &Transition<'_>) -> Option<String> {
     }
 }
 
+/// Whether an outcome would be wrong if the probes were. Lost rows, a split brain and a member that stays down are
+/// facts, however slowly they were observed.
+pub(super) fn rests_on_probes(
+    transition: &Transition<'_>,
+    outcome: RunOutcome,
+    reason: &str,
+) -> bool {
+    let has_all_members = || transition.subject().is_some_and(RunSubject::has_all_members);
+    outcome == RunOutcome::Passed
+        || [NO_WRITABLE_MEMBER, STARVED].contains(&reason)
+        || reason.starts_with(PROBE_BREACH)
+        || transition.clients.miss().is_some_and(|miss| miss.reason == reason)
+        || reason == LATE && has_all_members()
+}
+
 /// Returns the outcome, reason and message of a run that has recovered, unless it met its objectives.
 pub(super) fn unmet_objective(
     transition: &Transition<'_>,
@@ -159,7 +177,7 @@ pub(super) fn unmet_objective(
                 "{}, but firebreak did not get to run for {starved}; give it more CPU, and run again",
                 miss.message
             );
-            Some((RunOutcome::Inconclusive, "ProbeStarved", message))
+            Some((RunOutcome::Inconclusive, STARVED, message))
         }
         None if is_unmeasured && clients.objectives != ObjectivesSpec::default() => {
             let remedy =
@@ -260,6 +278,46 @@ mod tests {
             assert!(status.message.unwrap().contains("downtime "), "{reason}");
         }
         assert_eq!(conclude(ClientView { rows: RowComparison::Pending, ..brief() }).outcome, None);
+    }
+
+    #[test]
+    fn starved_run_blames_the_database_only_for_what_starvation_cannot_explain() {
+        use RunOutcome::{Failed, Inconclusive, Passed};
+        let starved = |downtime: f64, seconds: f64| {
+            let mut clients = with_downtime(downtime, &json!({"maxDowntime": "1m"}));
+            clients.measured.as_mut().unwrap().starved_seconds = seconds;
+            clients
+        };
+        let longest_write_outage = Some(Duration::from_mins(3));
+        let breach = Some(("shop".to_owned(), "too many failed".to_owned()));
+        let rows = RowComparison::Different("pg-1 has 3 rows".to_owned());
+        for (clients, outcome) in [
+            (starved(180.0, 20.0), Inconclusive),
+            (starved(0.0, 20.0), Inconclusive),
+            (ClientView { longest_write_outage, ..starved(180.0, 20.0) }, Inconclusive),
+            (ClientView { breach, ..starved(20.0, 20.0) }, Inconclusive),
+            (ClientView { rows, ..starved(20.0, 20.0) }, Failed),
+            (starved(180.0, 6.0), Failed),
+            (starved(20.0, 2.0), Passed),
+        ] {
+            let status = conclude(clients);
+            let message = status.message.unwrap();
+            assert_eq!(status.outcome, Some(outcome), "{message}");
+            if outcome == Inconclusive {
+                assert!(
+                    message.starts_with("downtime not measured") && status.score.is_none(),
+                    "{message}"
+                );
+                assert_eq!(status.checks.last().unwrap().seen, "not measured");
+            }
+        }
+    }
+
+    #[test]
+    fn availability_is_in_the_status_for_the_column_of_kubectl() {
+        let mut clients = with_downtime(2.0, &json!({}));
+        clients.measured.as_mut().unwrap().availability_percent = 98.5;
+        assert_eq!(conclude(clients).checks.last().unwrap().seen, "98.5%");
     }
 
     #[test]

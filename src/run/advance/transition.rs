@@ -118,6 +118,9 @@ impl<'a> Transition<'a> {
         self.next.reason = Some(reason.to_owned());
         self.next.message = Some(message.to_owned());
         availability::record(&self.run.spec, &mut self.next, self.now);
+        if self.clients.measured.is_some() || self.clients.wrong_database.is_some() {
+            availability::record_measured(self.clients.availability(), &mut self.next, self.now);
+        }
         self.enter(RunPhase::Closing, &format!("{reason}: {message}"));
     }
 

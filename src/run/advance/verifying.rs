@@ -198,6 +198,12 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
         Some(inconsistency) => (RunOutcome::Failed, "DataInconsistency".to_owned(), inconsistency),
         None => outcome(transition, recovered),
     };
+    if let Some(starvation) = transition.clients.starvation()
+        && clients::rests_on_probes(transition, outcome, &reason)
+    {
+        let message = format!("{starvation}; give it more CPU, and run again");
+        return transition.close(RunOutcome::Inconclusive, clients::STARVED, &message);
+    }
     let message = match detail.as_str() {
         "" => summary,
         UNOBSERVED => detail,
@@ -234,7 +240,7 @@ fn outcome(transition: &mut Transition<'_>, recovered: bool) -> (RunOutcome, Str
     let breach = clients::late_breach(transition);
     if is_observed && !recovered {
         let detail = breach.map(|(_, detail)| detail).unwrap_or_default();
-        failed("RecoveryDeadlineExceeded", &detail)
+        failed(clients::LATE, &detail)
     } else if let Some((reason, detail)) = breach {
         failed(&reason, &detail)
     } else if !is_observed {

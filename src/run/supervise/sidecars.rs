@@ -14,10 +14,9 @@ use crate::base::object::Object;
 use crate::chaos;
 use crate::model::inventory::basename;
 
-/// Returns the entry for a pod whose sidecar runs an image named `pause`, although its spec has another.
+/// Returns the entry for a pod whose sidecar is stuck with another image than its spec has. The image of a
+/// `pod-failure` can have any name.
 pub(crate) fn entry_without_record(pod: &Object) -> Option<StoppedObject> {
-    let mut statuses = pod.value()["status"]["initContainerStatuses"].as_array()?.iter();
-    statuses.find(|status| status["image"].as_str().map(basename) == Some("pause"))?;
     entry(pod, false)
 }
 

@@ -3,6 +3,7 @@
 //!
 //! The run continues if the user stops waiting, unless they take up the offer to abort it.
 
+use std::collections::BTreeSet;
 use std::io::{IsTerminal as _, Write};
 use std::time::{Duration, Instant};
 
@@ -209,8 +210,8 @@ fn spinner() -> ProgressBar {
 struct EventPrinter {
     /// Time of the last event printed.
     printed_until: Option<Timestamp>,
-    /// Last observation without its measurements, to avoid repeats when there is no terminal.
-    last_observation: String,
+    /// The states that have been printed, each with its phase. A probe that flaps goes through the same ones again and again.
+    printed_states: BTreeSet<(RunPhase, String)>,
 }
 
 impl EventPrinter {
@@ -237,27 +238,27 @@ impl EventPrinter {
         }
         self.printed_until = status.timeline.last().map(|it| it.at.0).or(self.printed_until);
         let observation = describe_observation(run, &status);
-        let state = without_measurements(&observation);
-        if with_observations && !observation.is_empty() && state != self.last_observation {
+        // The steps of a drill differ only in their details.
+        let state = if status.restore.is_some() {
+            observation.clone()
+        } else {
+            without_details(&observation)
+        };
+        if with_observations
+            && !observation.is_empty()
+            && self.printed_states.insert((status.phase, state))
+        {
             writeln!(out, "{}", format_line(now, &narrative.phase(), &observation))?;
         }
-        self.last_observation = state;
         out.flush()
     }
 }
 
-/// Removes the numbers that change with every sample, such as a probe's count of failed attempts.
-/// Numbers in names, and the count of ready members, are kept.
-fn without_measurements(observation: &str) -> String {
-    let is_measurement = |word: &&str| {
-        let word = word.trim_start_matches('(');
-        word.starts_with(|it: char| it.is_ascii_digit())
-    };
-    let parts = observation.split("; ").map(|part| {
-        let counts_members = part.starts_with(MEMBERS_CHECK);
-        let words = part.split(' ');
-        let words = words.filter(|it| counts_members || !is_measurement(it));
-        words.collect::<Vec<_>>().join(" ")
+/// Returns the names of what fails, without the details that change with every sample. The count of ready members is kept.
+fn without_details(observation: &str) -> String {
+    let parts = observation.split("; ").map(|part| match part.split_once(": ") {
+        Some((name, _)) if name != MEMBERS_CHECK => name,
+        Some(_) | None => part,
     });
     parts.collect::<Vec<_>>().join("; ")
 }
@@ -490,6 +491,7 @@ mod tests {
             "writes: 4 of 6 attempts failed (67%) in 30s",
             "NotReady: 1 of 3 members are ready",
             "NotReady: 2 of 3 members are ready",
+            "writes: timed out",
         ]
         .map(|missing| {
             let recovery = json!({"recovery": {"clockStart": now(), "deadline": now(),
@@ -499,7 +501,7 @@ mod tests {
             printer.write(&run, now(), true, &mut out).unwrap();
             !out.is_empty()
         });
-        assert_eq!(printed, [true, false, true, true]);
+        assert_eq!(printed, [true, false, true, true, false]);
     }
 
     #[test]
