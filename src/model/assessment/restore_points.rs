@@ -213,8 +213,17 @@ pub(super) fn latest<'a>(
 impl<'a> Assessment<'a> {
     /// Returns why a backup does not count, by its own facts and by the server that stores it.
     pub(super) fn flaw(self, point: &'a RestorePoint) -> Option<Flaw<'a>> {
-        Flaw::of(point, self.facts(), self.now)
-            .or_else(|| Some(Flaw { point, cause: Cause::Bucket(self.bucket_hazard(point)?) }))
+        let of_bucket = || Some(Flaw { point, cause: Cause::Bucket(self.bucket_hazard(point)?) });
+        match Flaw::of(point, self.facts(), self.now) {
+            // The archive fails because its server is down, and the operator reports only an exit status.
+            Some(flaw @ Flaw { cause: Cause::ArchiveFails(_), .. }) => {
+                let is_down =
+                    |other: &Flaw<'_>| other.cause == Cause::Bucket(BucketHazard::NotRunning);
+                of_bucket().filter(is_down).or(Some(flaw))
+            }
+            Some(flaw) => Some(flaw),
+            None => of_bucket(),
+        }
     }
 
     /// Returns the backups that count, newest first.

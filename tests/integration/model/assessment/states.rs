@@ -203,6 +203,21 @@ fn with_endpoint(host: &str) -> Value {
 }
 
 #[test]
+fn archive_that_fails_still_names_the_server_of_its_bucket() {
+    let mut failing = with_endpoint("s3.storage.svc");
+    failing["status"] = json!({"conditions": [{"type": "Ready", "status": "True"},
+        {"type": "ContinuousArchiving", "status": "False", "message": "exit status 4"}]});
+    let risks = run(&["risks", "shop/orders", NOW], &failing, &[service("storage", "s3")]).out;
+    for part in [
+        "whose server is not running",
+        "start the server of its bucket",
+        "WAL archiving is failing",
+    ] {
+        assert!(risks.contains(part), "{part}: {risks}");
+    }
+}
+
+#[test]
 fn backup_does_not_count_while_the_server_of_its_bucket_is_not_running() {
     let s3 = || service("storage", "s3");
     let api_server = || service("default", "kubernetes");
