@@ -78,7 +78,7 @@ pub(super) fn resolve(
             holding.is_none()
         } else {
             Maintenance::of(policies, case)
-                .is_some_and(|removal| removal.is_waived_when_stuck(violations))
+                .is_some_and(|removal| removal.is_waived_when_stuck(violations, holding.is_some()))
         };
     let remedy = step.unwrap_or_else(|| stuck_remedy(is_waived, is_eviction).to_owned());
     for violation in violations.iter_mut().filter(|found| {

@@ -160,13 +160,14 @@ impl<'a> Maintenance<'a> {
         Some(self.violation(context, code, message))
     }
 
-    /// Whether a deletion, like an eviction, is admitted if no retry could change its verdict. It is if it
-    /// ends a fault, or if nothing shows that it does harm.
-    pub(super) fn is_waived_when_stuck(self, violations: &[Violation]) -> bool {
+    /// Whether a deletion is admitted if no retry could change its verdict. As maintenance it gets the answer of an
+    /// eviction, which `is_held` by a policy or not. It is also admitted if it ends a fault, or if nothing shows that it does harm.
+    pub(super) fn is_waived_when_stuck(self, violations: &[Violation], is_held: bool) -> bool {
         let mut denials = violations.iter().filter(|found| found.enforcement == Enforcement::Deny);
+        let may_be_harmless =
+            self.database.removal_hazard(self.members) == Some(RemovalHazard::UnknownPrimary);
         self.is_repair()
-            || self.database.removal_hazard(self.members) == Some(RemovalHazard::UnknownPrimary)
-                && denials.all(|denial| denial.limit == LIMIT)
+            || (!is_held || may_be_harmless) && denials.all(|denial| denial.limit == LIMIT)
     }
 
     /// Returns the warning for an admitted removal while the log is not archived.

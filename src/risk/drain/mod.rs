@@ -194,7 +194,7 @@ impl<'i> Drains<'i> {
             database.and_then(Assessment::switchover_warning),
         ];
         check.notes.extend(notes.iter().flatten().map(|note| format!("{}: {note}", subject.group)));
-        if !self.check_outage(subject, pods, moves, purpose, check) {
+        if !self.check_outage(subject, pods, moves, check) {
             return;
         }
         let primary = subject.primaries().iter().find(|primary| pods.contains(primary));

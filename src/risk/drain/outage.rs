@@ -1,6 +1,6 @@
 //! Says whether a drain takes a database down. The answer is the one that its evictions get.
 
-use super::{DrainCheck, Drains, Outage, Purpose};
+use super::{DrainCheck, Drains, Outage};
 use crate::model::assessment::{self, Assessment};
 use crate::model::inventory::{ACCEPT_RISK, PodId, Quorum};
 use crate::risk::loss::Harm;
@@ -53,14 +53,13 @@ impl Drains<'_> {
         subject: &Subject<'_>,
         evicted: &[PodId],
         moves: &Moves,
-        purpose: Purpose,
         check: &mut DrainCheck,
     ) -> bool {
         let Some(Downtime { harm, description }) = self.downtime(subject, evicted) else {
             return true;
         };
-        let is_unavoidable =
-            purpose == Purpose::Gate && !self.forbids_downtime && evicted.len() == 1;
+        // No order of drains can avoid it, and its eviction gets only a warning.
+        let is_unavoidable = !self.forbids_downtime && evicted.len() == 1;
         if subject.is_degraded() || !is_unavoidable && !self.is_accepted(subject, harm) {
             let way_out = if subject.is_degraded() {
                 "repair its other members first".to_owned()
