@@ -48,6 +48,7 @@ impl Intervention {
                     namespaces: Vec::from_iter((!namespace.is_empty()).then(|| namespace.clone())),
                     effect: bounded(&format!("admitted by {} despite {reasons}", own.name)),
                     reason: bounded(&own.reason),
+                    ended_guards: Vec::new(),
                 })
             })
             .collect()
@@ -63,6 +64,7 @@ impl Intervention {
             namespaces,
             effect: bounded(effect),
             reason: bounded(reason),
+            ended_guards: Vec::new(),
         };
         if object.is(GROUP, EXEMPTION)
             && old.is_none_or(|old| old.value()["spec"] != object.value()["spec"])

@@ -15,6 +15,7 @@ pub(crate) mod reach;
 pub(crate) mod deletion_record;
 pub(crate) mod database_record;
 mod intervention;
+pub(crate) mod guard_removal;
 pub(crate) mod suite;
 
 use jiff::Timestamp;
@@ -31,6 +32,7 @@ use crate::model::inventory::{Inventory, PROFILE};
 use crate::run::restore::warnings::installed_account;
 use crate::run::sanctioned;
 use configuration::validated;
+use guard_removal::GuardRemoval;
 
 /// Why a verdict is asked for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -119,6 +121,17 @@ impl From<Verdict> for Ruling {
 
 /// Decides on a request. Every request gets a verdict.
 pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
+    let mut ruling = admit_for_databases(context, request, now);
+    // The gate on commits reports a weakened policy by itself, and a recording lacks most databases.
+    if context.occasion == Occasion::Apply
+        && let Some(removal) = GuardRemoval::of(context, request)
+    {
+        add_harms(&mut ruling.verdict, removal.verdict(context, request));
+    }
+    ruling
+}
+
+fn admit_for_databases(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
     let Context { inventory, policies, .. } = context;
     if let Some(ruling) =
         own_object(request).and_then(|object| admit_own(context, request, object, now))

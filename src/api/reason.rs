@@ -115,8 +115,8 @@ reasons! {
             origin: Firebreak, depends_on: Target, breach: Never,
             ends_with: Recovery, fix: Other,
         }
-        /// The pods that the experiment can hit could not be reserved, so another experiment could be
-        /// admitted for the same pods.
+        /// The pods that the request can take down could not be reserved, so another request could be
+        /// admitted for the same database.
         ReservationFailed {
             origin: Firebreak, depends_on: Target, breach: Never,
             ends_with: Recovery, fix: Other,

@@ -3,10 +3,12 @@
 use std::ffi::{OsStr, OsString};
 use std::os::unix::fs::FileTypeExt as _;
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::error::{ContextKind, ContextValue};
 use clap::{Arg, ArgAction, Command};
 
+use crate::base::calendar::parse_own_duration;
 use crate::cli::commands::report;
 use crate::cli::commands::risks::RisksFormat;
 use crate::cli::report::formats;
@@ -40,9 +42,12 @@ const CURRENT_CONTEXT: &str = "--context=";
 pub(super) fn with_shared_flags(root: Command) -> Command {
     let flag = |id: &'static str, help: &'static str| Arg::new(id).long(&id[2..]).help(help);
     let switch = |id, help| flag(id, help).action(ArgAction::SetTrue);
+    let root = root.mut_subcommands(with_request_timeout);
     root.mut_subcommands(with_namespace_flags).mut_subcommands(with_shared_formats).args([
         flag("--context", "Kubeconfig context to use").value_name("NAME"),
         flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
+        flag("--request-timeout", "Time to wait for each request to the API server")
+            .value_name("DURATION"),
         flag("--namespace", "Namespace to use").short('n').value_name("NAME"),
         switch("--all-namespaces", "Use all namespaces").short('A'),
         flag("--output", "Output format, such as json, yaml or wide")
@@ -55,6 +60,28 @@ pub(super) fn with_shared_flags(root: Command) -> Command {
         flag("--project", "Project file to use").value_name("PATH"),
         switch("--no-project", "Ignore the project file"),
     ])
+}
+
+/// ID of the argument that limits each request of a command.
+pub(super) const REQUEST_TIMEOUT: &str = "request_timeout";
+
+/// Adds `--request-timeout` to each subcommand that reads a live cluster as its user.
+fn with_request_timeout(command: Command) -> Command {
+    let command = command.mut_subcommands(with_request_timeout);
+    let Some(read_as) = command.get_arguments().find(|arg| arg.get_id() == "read_as") else {
+        return command;
+    };
+    let parse =
+        |text: &str| if text == "0" { Ok(Duration::ZERO) } else { parse_own_duration(text) };
+    let timeout = Arg::new(REQUEST_TIMEOUT)
+        .long("request-timeout")
+        .value_name("DURATION")
+        .value_parser(parse)
+        .global(read_as.is_global_set())
+        .help(
+            "Time to wait for each request to the API server, or 0 for no limit. Defaults to 70s",
+        );
+    command.arg(timeout)
 }
 
 /// Replaces the parser of every argument whose type is an output format.
@@ -266,7 +293,7 @@ impl<'c> CommandLine<'c> {
         let flag = flags.find(|flag| strip_flag(flag, word).is_some());
         let reason = match flag.and_then(Arg::get_long) {
             None => return error,
-            Some("context" | "kubeconfig") => "does not use a live cluster",
+            Some("context" | "kubeconfig" | "request-timeout") => "does not use a live cluster",
             Some("contexts" | "all-contexts") => "does not work on several clusters",
             Some("namespace") => "is not limited to a namespace",
             Some("all-namespaces") => "does not list objects across namespaces",

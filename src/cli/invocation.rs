@@ -2,16 +2,18 @@
 
 use std::ffi::{OsStr, OsString};
 use std::path::PathBuf;
+use std::time::Duration;
 
 use clap::error::ErrorKind;
 use clap::parser::ValueSource;
 use clap::{ArgMatches, Command, FromArgMatches};
 
 use super::completion::Completion;
-use super::flags::CommandLine;
+use super::flags::{CommandLine, REQUEST_TIMEOUT};
 use super::{Cli, command, with_grouped_help};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::cluster::k8s::request_timeout;
 
 pub use super::commands::completions::CompletionsArgs;
 pub use super::commands::man::ManArgs;
@@ -83,6 +85,9 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
     }
     let cli = Cli::from_arg_matches(&matches)?;
     let matches = innermost(&matches);
+    if let Ok(limit) = matches.try_get_one::<Duration>(REQUEST_TIMEOUT) {
+        request_timeout::set_for_command(limit.copied().unwrap_or(request_timeout::DEFAULT));
+    }
     let format = matches.try_get_raw("format").ok().flatten();
     if !format.is_some_and(|mut values| values.any(|value| value == "yaml")) {
         Ok(Invocation::Command(cli))

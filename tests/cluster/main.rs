@@ -107,6 +107,9 @@ const TESTS: &[Test] = tests! {
     guard::maintenance: concurrent_removals_never_add_up_to_a_breach,
         reservations_do_not_hold_up_ordinary_work;
     guard::maintenance::long: concurrent_removals_never_add_up_to_a_breach;
+    guard::own_removal: removal_of_a_guard_warns_notifies_and_fails_the_doctor;
+    guard::slow_server::long: quorum_holds_while_the_api_server_is_slow,
+        on_call_can_work_while_the_api_server_is_slow;
     guard::edition: short_policy_guards_chaos_maintenance_and_data;
     guard::updates: every_kind_of_request_reaches_the_guard_on_updates;
     guard::overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;

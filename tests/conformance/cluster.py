@@ -58,7 +58,7 @@ class Cluster:
     def wait_until_data_is_guarded(self) -> None:
         """Waits until `doctor` says so, with or without a database."""
         finding = re.compile("guards the data of|no database has data yet")
-        until("doctor", lambda: finding.search(self.firebreak("doctor").stdout), interval=2)
+        until("doctor", lambda: finding.search(self.firebreak("doctor", "-v").stdout), interval=2)
 
     def versions(self) -> dict[str, str]:
         """Returns the image tag of each tool that is installed."""
@@ -102,7 +102,7 @@ class Cluster:
         options = ["--context", "--edition=2027"] if edition else ["--context"]
         draft = self.firebreak("init", "policy", *options).stdout.replace("enforcement: Audit", "enforcement: Deny")
         until("the policies to be admitted", lambda: self.kubectl("apply", "--filename=-", stdin=draft))
-        until("the guards to deny a dry run", lambda: self.firebreak("doctor").stdout.count("denied a dry run") == 3)
+        until("the guards to deny a dry run", lambda: self.firebreak("doctor", "-v").stdout.count("denied a dry run") == 3)
         try:
             yield
         finally:

@@ -162,7 +162,9 @@ def test_empty_successor_is_denied_and_undelete_brings_the_rows_back(database: D
     database.settle(1)
     before = rows()
     override = ["exempt", "--override", f"--database={NAMESPACE}/orders", "--data", "--for=15m", "--reason=a test"]
-    database.cluster.firebreak(*override).check_returncode()
+    refusal = database.cluster.firebreak(*override, stdin="n\n")
+    assert (refusal.returncode, "DESTROY THE DATA" in refusal.stderr) == (1, True)
+    database.cluster.firebreak(*override, stdin="y\n").check_returncode()
     until("the deletion to be admitted", lambda: database.send("delete", RESOURCE).returncode == 0)
     database.cluster.kubectl("delete", "exemptions.firebreak.dev", "--all")
     until("the claims to go", lambda: not database.send("get", "pvc", "--output=name").stdout, timeout=120)

@@ -149,6 +149,7 @@ optional_events! {
     // Routes send these by default, because they occur only once their features are used.
     DatabaseDeleted,
     OverrideCreated,
+    GuardRemoved,
 }
 
 impl From<NotificationEvent> for Event {
@@ -247,7 +248,8 @@ mod tests {
         let schema = schemars::schema_for!(NotificationRouteSpec);
         let description = schema.pointer("/properties/events/description").unwrap().to_string();
         for event in OPTIONAL_EVENTS {
-            let is_default = [Event::DatabaseDeleted, Event::OverrideCreated].contains(event);
+            let is_default = [Event::DatabaseDeleted, Event::OverrideCreated, Event::GuardRemoved]
+                .contains(event);
             let is_excepted = description.contains(&format!("`{event}`"));
             assert_ne!(is_default, is_excepted, "{event}: {description}");
         }

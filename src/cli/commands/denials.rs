@@ -163,7 +163,7 @@ impl DenialsArgs {
         } else if all.is_empty() {
             writeln!(
                 out,
-                "no overrides or stops are on record for the last {}",
+                "no overrides, stops or removed guards are on record for the last {}",
                 format_duration(self.since)
             )?;
         } else {

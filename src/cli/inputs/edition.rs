@@ -1,6 +1,7 @@
 //! What an edition changes about the commands. Those ask for a default here, and never for the edition.
 
 use crate::api::policy::edition::Edition;
+use crate::base::object::Object;
 
 /// The argument that selects an edition. The project file supplies it otherwise.
 #[derive(Debug, Clone, Copy, Default, clap::Args)]
@@ -26,6 +27,10 @@ pub(crate) struct CommandDefaults {
     pub(crate) fails_on_risks: bool,
     /// Whether `risks` acts as with `--no-downtime`.
     pub(crate) no_downtime: bool,
+    /// Whether `doctor` fails if a guard is not installed, or has no policy.
+    pub(crate) requires_every_guard: bool,
+    /// Whether an override for all databases, or for data, needs an answer or `--yes` without a terminal too.
+    pub(crate) always_confirms_overrides: bool,
 }
 
 impl EditionArgs {
@@ -39,7 +44,16 @@ impl EditionArgs {
                 fails_on_weakening: true,
                 fails_on_risks: true,
                 no_downtime: true,
+                requires_every_guard: true,
+                always_confirms_overrides: true,
             },
+        }
+    }
+
+    /// Falls back to the edition of a cluster's policies, for a command that on-call runs outside any repository.
+    pub(crate) fn or_of<'p>(self, policies: impl IntoIterator<Item = &'p Object>) -> Self {
+        Self {
+            edition: self.edition.or_else(|| policies.into_iter().filter_map(Edition::of).max()),
         }
     }
 

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::pin::Pin;
-use std::sync::OnceLock;
+use std::sync::{Once, OnceLock};
 
 use anyhow::{Context as _, bail};
 use kube::config::Kubeconfig;
@@ -21,6 +21,7 @@ use super::{list_errors, team};
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::object::Object;
 use crate::chaos;
+use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::client::{ClientOptions, ConfigSource, client, config, context_configs};
 use crate::cluster::k8s::retry::retrying_client;
 use crate::cluster::k8s::watch::{ListedKind, ServedKind, namespaced_client, read_with_profiles};
@@ -271,7 +272,8 @@ impl LiveClusterArgs {
     }
 
     pub(crate) async fn client(&self) -> anyhow::Result<Client> {
-        let client = retrying_client(client(self.config().await?, &self.access())?);
+        let client =
+            retrying_client(client(self.config().await?, &self.access())?, say_server_is_slow);
         Ok(match &self.team {
             Some(namespace) => namespaced_client(client, namespace),
             None => client,
@@ -313,6 +315,11 @@ impl LiveClusterArgs {
             groups: self.read_as_group.clone(),
         }
     }
+}
+
+fn say_server_is_slow() {
+    static SAID: Once = Once::new();
+    SAID.call_once(|| print_diagnostic("the API server is slow; still waiting for it"));
 }
 
 fn runtime() -> anyhow::Result<Runtime> {

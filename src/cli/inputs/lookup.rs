@@ -13,6 +13,7 @@ use serde::de::DeserializeOwned;
 
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::cluster::k8s::request_timeout::{self, describe_timeout};
 use crate::guard::policy::{did_you_mean, nearest};
 
 pub use crate::compat::cli_paths::cli_lookup::*;
@@ -54,13 +55,14 @@ pub(crate) fn quotes_refusal(message: &str) -> bool {
     message.contains("forbidden") || message.contains("unauthorized")
 }
 
-/// Awaits an API request for at most `REQUEST_TIMEOUT`.
+/// Awaits an API request for at most `REQUEST_TIMEOUT`, or the limit of the command.
 ///
 /// # Errors
 /// Fails if the request times out or returns an error.
 pub async fn with_timeout<T>(request: impl Future<Output = kube::Result<T>>) -> anyhow::Result<T> {
-    let result = tokio::time::timeout(REQUEST_TIMEOUT, request).await;
-    match result.with_context(|| format!("request timed out after {REQUEST_TIMEOUT:?}"))? {
+    let limit = request_timeout::or(REQUEST_TIMEOUT);
+    let result = tokio::time::timeout(limit, request).await;
+    match result.with_context(|| format!("request {}", describe_timeout(limit)))? {
         Err(kube::Error::Api(status)) => {
             let code = status.code;
             let message = status.message.clone();

@@ -73,18 +73,20 @@ impl Session<'_> {
     /// Stops unless the user agrees to go on.
     pub(crate) fn ask(&self) -> anyhow::Result<()> {
         self.say("\nGo on? [y/N]")?;
-        let mut answer = String::new();
-        let length = std::io::stdin().read_line(&mut answer)?;
-        ensure!(
-            length > 0 || std::io::stdin().is_terminal(),
-            "no answer on standard input, and nothing was changed; specify --yes"
-        );
-        ensure!(
-            ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()),
-            Stop(vec!["Nothing was changed.".to_owned()])
-        );
+        ensure!(read_agreement()?, Stop(vec!["Nothing was changed.".to_owned()]));
         Ok(())
     }
+}
+
+/// Reads the answer to a question, and returns whether it is yes.
+pub(crate) fn read_agreement() -> anyhow::Result<bool> {
+    let mut answer = String::new();
+    let length = std::io::stdin().read_line(&mut answer)?;
+    ensure!(
+        length > 0 || std::io::stdin().is_terminal(),
+        "no answer on standard input, and nothing was changed; specify --yes"
+    );
+    Ok(["y", "yes"].contains(&answer.trim().to_lowercase().as_str()))
 }
 
 /// Returns steps as a numbered list.

@@ -13,6 +13,7 @@ use kube::{Api, Client};
 use serde_json::Value;
 use tokio::time::timeout;
 
+use super::request_timeout::{self, describe_timeout};
 use super::resources::of_kind;
 use crate::api::policy::GROUP;
 use crate::base::object::{Object, ObjectRef};
@@ -122,11 +123,12 @@ impl fmt::Display for ApiError {
     }
 }
 
-/// Awaits a request for up to `REQUEST_TIMEOUT` and classifies its error.
+/// Awaits a request for up to `REQUEST_TIMEOUT`, or the limit of a command, and classifies its error.
 pub(crate) async fn with_timeout<T>(
     request: impl Future<Output = kube::Result<T>>,
 ) -> Result<T, ApiError> {
-    match timeout(REQUEST_TIMEOUT, request).await {
+    let limit = request_timeout::or(REQUEST_TIMEOUT);
+    match timeout(limit, request).await {
         Ok(Ok(response)) => Ok(response),
         Ok(Err(kube::Error::Api(status))) if is_transient_denial(&status) => {
             Err(ApiError::Unavailable(status.message.clone()))
@@ -135,9 +137,7 @@ pub(crate) async fn with_timeout<T>(
             Err(ApiError::Rejected { code: status.code, message: status.message.clone() })
         }
         Ok(Err(error)) => Err(ApiError::Unavailable(error.to_string())),
-        Err(_) => {
-            Err(ApiError::Unavailable(format!("request timed out after {REQUEST_TIMEOUT:?}")))
-        }
+        Err(_) => Err(ApiError::Unavailable(format!("request {}", describe_timeout(limit)))),
     }
 }
 

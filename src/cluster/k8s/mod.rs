@@ -2,6 +2,7 @@
 
 #![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
+pub(crate) mod request_timeout;
 pub(crate) mod proxy;
 mod kubeconfig;
 mod bearer;

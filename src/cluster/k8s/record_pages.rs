@@ -27,7 +27,7 @@ pub(crate) trait Record:
 
     fn time(&self) -> Timestamp;
 
-    /// Whether the two differ only in their times.
+    /// Whether the two record the same event.
     fn repeats(&self, known: &Self) -> bool;
 }
 
@@ -55,7 +55,10 @@ impl Record for Intervention {
     }
 
     fn repeats(&self, known: &Self) -> bool {
-        *known == Self { time: known.time, ..self.clone() }
+        // `doctor` goes by the last time that a guard was removed.
+        let is_repetition =
+            self.ended_guards.is_empty() && *known == Self { time: known.time, ..self.clone() };
+        is_repetition || self.is_same_act(known)
     }
 }
 
@@ -74,9 +77,9 @@ fn day(time: Timestamp) -> String {
     date_of(time).strftime("%Y%m%d").to_string()
 }
 
-/// Returns the label selector for the deletions of the days after that of `time`.
-pub(crate) fn selector_after(time: Timestamp) -> String {
-    format!("{}>{}", day_label::<DeletionRecord>(), day(time))
+/// Returns the label selector for the pages of the days after that of `time`.
+pub(crate) fn selector_after<R: Record>(time: Timestamp) -> String {
+    format!("{}>{}", day_label::<R>(), day(time))
 }
 
 /// Stores the records of one request, and removes from `records` those that are stored. After an

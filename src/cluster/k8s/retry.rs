@@ -10,19 +10,37 @@ use kube::client::Body;
 const MAX_RETRIES: usize = 3;
 const RETRY_DELAY: Duration = Duration::from_secs(1);
 
-/// Returns a client that sends a throttled GET again. Writes are not retried: 429 also denies an eviction.
-pub(crate) fn retrying_client(inner: Client) -> Client {
+/// Time after which a read counts as slow. A write may be waiting for a webhook instead.
+const SLOW_AFTER: Duration = Duration::from_secs(3);
+
+/// Returns a client that sends a throttled GET again, and calls `on_slow` while one takes long. Writes are not retried:
+/// 429 also denies an eviction.
+pub(crate) fn retrying_client(inner: Client, on_slow: fn()) -> Client {
     let namespace = inner.default_namespace().to_owned();
-    let service = tower::service_fn(move |request| send(inner.clone(), request));
+    let service = tower::service_fn(move |request| send(inner.clone(), request, on_slow));
     Client::new(service, namespace)
 }
 
-async fn send(client: Client, request: Request<Body>) -> kube::Result<Response<Body>> {
+async fn send(
+    client: Client,
+    request: Request<Body>,
+    on_slow: fn(),
+) -> kube::Result<Response<Body>> {
     if request.method() != Method::GET {
         return client.send(request).await;
     }
     let request = request.map(drop);
-    let attempt = || client.send(request.clone().map(|()| Body::empty()));
+    let attempt = || {
+        let sent = client.send(request.clone().map(|()| Body::empty()));
+        async move {
+            let mut sent = std::pin::pin!(sent);
+            if let Ok(response) = tokio::time::timeout(SLOW_AFTER, &mut sent).await {
+                return response;
+            }
+            on_slow();
+            sent.await
+        }
+    };
     for _ in 0..MAX_RETRIES {
         let response = attempt().await?;
         if response.status() != StatusCode::TOO_MANY_REQUESTS {
@@ -51,7 +69,8 @@ mod tests {
             let response = Response::builder().status(if is_throttled { 429 } else { 200 });
             std::future::ready(Ok::<_, Infallible>(response.body(Body::empty()).unwrap()))
         });
-        let client = retrying_client(Client::new(server, "default"));
+        let client =
+            retrying_client(Client::new(server, "default"), || panic!("no response was slow"));
         let request = Request::builder().method(method).uri("/api/v1/pods?limit=1");
         let response = client.send(request.body(Body::empty()).unwrap()).await;
         let status = response.unwrap().status().as_u16();

@@ -5,7 +5,7 @@ mod reservation;
 mod removal;
 mod settle;
 
-pub(crate) use removal::{REFUSAL_TIMEOUT, reserve_removal};
+pub(crate) use removal::{REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, reserve_removal};
 pub(crate) use reservation::ADMITTED_USER;
 pub use reservation::{
     Ledger, Reservation, State, build_reservation, ledgers_for_groups, ledgers_for_verdict,

@@ -18,7 +18,7 @@ use crate::model::inventory::{CLAIM, ClaimState, GroupId, Inventory, PodId};
 /// after which a drain retries.
 pub(crate) const REFUSAL_TIMEOUT: Duration = Duration::from_secs(3);
 /// Time for which a removal that has happened stays reserved.
-pub(super) const REMOVAL_TIMEOUT: Duration = Duration::from_secs(30);
+pub(crate) const REMOVAL_TIMEOUT: Duration = Duration::from_secs(30);
 
 /// Kind of the holder for a pod, however that is removed. A Pod would be read as a workload.
 const EVICTION: &str = "Eviction";
@@ -78,6 +78,16 @@ impl Reservation {
 
     pub(crate) fn is_removal(&self) -> bool {
         self.removed_object().is_some()
+    }
+
+    /// Returns the member that loses its pod or its claim.
+    pub(crate) fn removed_member(&self, inventory: &Inventory) -> Option<PodId> {
+        let ObjectRef { kind, namespace, name, .. } = self.removed_object()?;
+        if kind != CLAIM {
+            return inventory.find_pod(&namespace, &name);
+        }
+        let data = inventory.data(inventory.database_with_claim(&namespace, &name)?)?;
+        data.volumes.iter().find(|volume| volume.claim == *name)?.member
     }
 
     /// Whether it is that of a removal so long ago that no leader can be maintaining the ledger.

@@ -30,6 +30,7 @@ pub(crate) mod runs;
 pub(crate) mod ineffective;
 mod deletions;
 mod updates;
+mod areas;
 mod unlisted;
 
 // Comparison of two versions of the policies.

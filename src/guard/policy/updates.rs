@@ -1,7 +1,7 @@
 //! `spec.updates` of a policy.
 
 use super::read::read_added;
-use super::{Enforcement, PolicySet};
+use super::{Enforcement, Policy, PolicySet};
 use crate::api::common::added::{Strictness, UPDATES, UpdatesSpec};
 use crate::base::object::{Object, Unreadable};
 use crate::model::inventory::{Group, Inventory};
@@ -22,8 +22,12 @@ pub(super) fn compile(object: &Object, errors: &mut Vec<Unreadable>) -> Strictne
 
 impl PolicySet {
     pub(crate) fn denies_harmful_updates(&self) -> bool {
+        self.denying_harmful_updates().is_some()
+    }
+
+    pub(crate) fn denying_harmful_updates(&self) -> Option<&Policy> {
         let mut policies = self.policies().iter();
-        policies.any(|policy| {
+        policies.find(|policy| {
             policy.harmful_updates == Strictness::Deny && policy.enforcement == Enforcement::Deny
         })
     }

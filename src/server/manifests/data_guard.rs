@@ -34,6 +34,9 @@ const HOLDERS: [Resource; 6] = [
     ("snapshot.storage.k8s.io", "volumesnapshots"),
 ];
 
+/// The deletion of a policy can end a guard.
+const POLICIES: Resource = (crate::api::policy::GROUP, "blastradiuspolicies");
+
 /// Returns the resources of the kind that `select` picks from each operator.
 pub(super) fn of_operators(select: fn(&DatabaseOperator) -> Option<&'static str>) -> Vec<Resource> {
     let kinds = DatabaseOperator::by_group().filter_map(|own| Some((own.group, select(own)?)));
@@ -145,7 +148,10 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         ),
         webhook(
             "delete.data",
-            rules(&["DELETE"], &[&HOLDERS, &stores(), &logical_databases(), &backups()]),
+            rules(
+                &["DELETE"],
+                &[&HOLDERS, &stores(), &logical_databases(), &backups(), &[POLICIES]],
+            ),
             &[&is_requested, &is_first],
         ),
         webhook("update.data", rules(&["UPDATE"], &updated), &[&is_changed]),

@@ -10,6 +10,7 @@ use crate::server::controller::audit::Auditor;
 use crate::server::controller::history::Archiver;
 use crate::server::controller::keeper::Keeper;
 use crate::server::controller::leader::{LeaderElector, LeaderTask, task};
+use crate::server::controller::notify::Courier;
 use crate::server::controller::notify::{Announcements, Notifier};
 use crate::server::controller::run::{Scheduler, SuiteController};
 use crate::server::controller::run_bindings::RunBinder;
@@ -129,7 +130,7 @@ pub(super) fn observer_tasks(
         views: Arc::clone(&deps.outlook),
         caches: scheduler.caches(),
         announcements,
-        namespace: config.namespace.clone(),
+        courier: courier(config, deps),
         now: Arc::clone(&deps.now),
     };
     let keeper = Keeper {
@@ -153,4 +154,12 @@ pub(super) fn observer_tasks(
         archiver.leader_task(),
         notifier.leader_task(),
     ]
+}
+
+pub(super) fn courier(config: &Config, deps: &ServerDeps) -> Courier {
+    Courier {
+        client: deps.client.clone(),
+        namespace: config.namespace.clone(),
+        now: Arc::clone(&deps.now),
+    }
 }

@@ -9,6 +9,7 @@ use kube::Client;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 
+use super::controllers::courier;
 use super::controllers::{
     auditor, backup_task, leader_elector, ledger_task, observer_tasks, scheduler, scheduler_task,
     storage_check_task,
@@ -16,6 +17,7 @@ use super::controllers::{
 use super::ops::{self, OpsState, ReadinessCheck, ScrapeHook};
 use super::shutdown::ServerTasks;
 use super::{webhook_metrics, webhook_owner};
+use crate::api::history::intervention::Intervention;
 use crate::cluster::config::{CertificateSource, Config, DrainConfig};
 use crate::cluster::k8s::backup::Injector;
 use crate::cluster::k8s::ledger_store::KubeLedgerStore;
@@ -126,6 +128,7 @@ pub struct Server {
     drain: DrainConfig,
     injector: Arc<Injector>,
     exemption_usage: ExemptionUsage,
+    removed_guards: tokio::sync::mpsc::Sender<Intervention>,
     recorder: Option<Recorder>,
     denials: Denials,
     fence: Fence,
@@ -165,6 +168,7 @@ impl Server {
             drain: config.drain,
             injector: Arc::clone(&injector),
             exemption_usage,
+            removed_guards: courier(config, &deps).start(&mut deps.tasks),
             denials: Denials::start(deps.client.clone(), &mut deps.tasks).with_history(history),
             recorder: Recorder::start(config.record.clone(), &mut deps.tasks),
             fence: Fence::new(deps.client.clone(), &config.namespace),
@@ -285,13 +289,15 @@ impl Server {
         } = self.deps;
         let data = DataGuard::start(client.clone(), &mut tasks);
         let interventions = RecordWriter::start(client.clone(), &mut tasks);
-        let background: JoinSet<()> = tasks.into_iter().collect();
         let mutating =
             Arc::new(MutatingWebhook { outlook: Arc::clone(&views), injector: self.injector });
+        tasks.push(Box::pin(Arc::clone(&mutating).prepare()));
+        let background: JoinSet<()> = tasks.into_iter().collect();
         let lookups = ClusterLookups {
             stops: StopCheck::new(client.clone()),
             data,
             interventions,
+            removed_guards: self.removed_guards,
             client: client.clone(),
             account: self.fence.account().to_owned(),
             controllers: ControllerRecognizer::new(client, self.denials.clone()),

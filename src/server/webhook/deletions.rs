@@ -8,8 +8,8 @@ use jiff::Timestamp;
 use k8s_openapi::api::core::v1::PersistentVolumeClaim;
 use kube::api::{ListParams, ObjectMeta};
 use kube::{Api, Client};
-use tokio::time::timeout;
 
+use super::deadline::within;
 use super::records::RecordWriter;
 use crate::admit::deletion_record;
 use crate::admit::view::View;
@@ -47,7 +47,7 @@ impl DataGuard {
         let id = view.inventory.database_with_claim(&target.namespace, &target.name)?;
         let api = Api::<PersistentVolumeClaim>::namespaced(self.client.clone(), &target.namespace);
         let listed =
-            timeout(LIST_TIMEOUT, api.list_metadata(&ListParams::default())).await.ok()?.ok()?;
+            within(LIST_TIMEOUT, api.list_metadata(&ListParams::default())).await.ok()?.ok()?;
         let state_of = |volume: &DataVolume| {
             let mut claims = listed.items.iter().map(|claim| &claim.metadata);
             current_state(

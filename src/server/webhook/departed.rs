@@ -6,8 +6,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 use serde_json::json;
-use tokio::time::timeout;
 
+use super::deadline::within;
 use super::deletions::{DataGuard, LIST_TIMEOUT};
 use crate::admit::view::View;
 use crate::api::history::database_record::DatabaseRecord;
@@ -82,7 +82,7 @@ impl DataGuard {
                 client.list(&claim_ref(namespace, ""), "", Consistency::Latest).await.ok()?;
             Some(records.iter().map(|record| departed(record, &claims, inventory)).collect())
         };
-        let Ok(Some(all)) = timeout(LIST_TIMEOUT, read).await else {
+        let Ok(Some(all)) = within(LIST_TIMEOUT, read).await else {
             return Some("firebreak could not read its records, so it did not check whether a deleted database needs this".to_owned());
         };
         if !all.is_empty() {

@@ -19,8 +19,9 @@ pub use super::mutation::{MutatingWebhook, mutate_router};
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
 use super::stops::{self};
-use super::{harms, members};
+use super::{deadline, harms, members};
 use crate::admit::access::{changes_probes, requirements};
+use crate::admit::guard_removal::{GuardRemoval, may_remove_guard};
 use crate::admit::identities::{identities, is_from_suite};
 use crate::admit::view::View;
 use crate::admit::{Context, Occasion, admit, own_object};
@@ -98,6 +99,13 @@ impl ValidatingWebhook {
                 let policies = self.outlook.view(inputs.now).policies;
                 records.extend(Intervention::of_uses(request, &verdict, &policies, inputs.now));
             }
+            if !request.dry_run && may_remove_guard(request) {
+                let removal = guard_removal(&self.outlook.view(inputs.now), request);
+                if let Some(record) = removal.map(|removal| removal.record(request, inputs.now)) {
+                    lookups.announce(record.clone());
+                    records.push(record);
+                }
+            }
             lookups.interventions.write(records);
         }
         (verdict, inputs)
@@ -162,7 +170,9 @@ impl ValidatingWebhook {
             let judged = Err("the verdict depends on volumes, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
         }
-        if update::is_about_harm(request, &verdict, &view.inventory) {
+        if update::is_about_harm(request, &verdict, &view.inventory)
+            || guard_removal(&view, request).is_some()
+        {
             let judged =
                 Err("the verdict depends on nodes, volumes and backups, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
@@ -286,6 +296,10 @@ async fn first_verdict(
     verdict
 }
 
+fn guard_removal(view: &View, request: &Request) -> Option<GuardRemoval> {
+    GuardRemoval::of(Context::new(Occasion::Apply, &view.inventory, &view.policies), request)
+}
+
 /// Decides on one of firebreak's own objects.
 fn own_verdict(request: &Request, views: &dyn ViewSource, now: jiff::Timestamp) -> Verdict {
     let view = views.view(now);
@@ -321,7 +335,8 @@ async fn validate(
         Ok((uid, request)) => {
             let started = Instant::now();
             let lookups = lookups.as_ref().map(|it| &*it.0);
-            let (verdict, inputs) = webhook.verdict(&request, lookups, deadline).await;
+            let judging = webhook.verdict(&request, lookups, deadline);
+            let (verdict, inputs) = deadline::scope(deadline, judging).await;
             let elapsed = started.elapsed();
             logging::log_verdict(&uid, &request, &verdict, elapsed);
             metrics::record_verdict(&request, &verdict, elapsed);

@@ -7,8 +7,8 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::core::v1::Node;
 use kube::api::ListParams;
 use kube::{Api, Client};
-use tokio::time::timeout;
 
+use super::deadline::within;
 use crate::admit::view::View;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
@@ -34,11 +34,11 @@ pub(super) async fn completed_view(
         verdict.violations.iter().any(|violation| violation.code() == ReasonCode::EmptySuccessor);
     let deletes_node = request.operation == Operation::Delete && request.target.kind == "Node";
     let inventory = if is_successor {
-        timeout(READ_TIMEOUT, with_history(client, &request.target.namespace, &view.inventory))
+        within(READ_TIMEOUT, with_history(client, &request.target.namespace, &view.inventory))
             .await
             .ok()??
     } else if deletes_node && verdict.decision != Decision::Deny {
-        timeout(READ_TIMEOUT, without_deleted_nodes(client, &request.target.name, &view.inventory))
+        within(READ_TIMEOUT, without_deleted_nodes(client, &request.target.name, &view.inventory))
             .await
             .ok()??
     } else {

@@ -6,18 +6,22 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kube::Client;
 use serde_json::json;
-use tokio::time::{Instant, timeout_at};
+use tokio::time::timeout_at;
 
+use super::deadline::end_of;
 use crate::admit::view::View;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request};
 use crate::cluster::k8s::dynamic::{DynamicClient, named_ref};
 use crate::cluster::k8s::view::ViewSource;
-use crate::model::assessment::Health;
+use crate::model::assessment::{Health, age_of};
 use crate::model::inventory::{Inventory, Pod};
 
 /// The webhooks for pods have one second.
 const CATCH_UP_TIMEOUT: Duration = Duration::from_millis(400);
+
+/// Time in which a new pod is taken to be starting. One that is down for longer needs a repair.
+const START_PERIOD: Duration = Duration::from_mins(1);
 
 pub(super) const NOT_CACHED: &str =
     "firebreak has not seen this member become Ready yet; retry in a few seconds";
@@ -45,12 +49,16 @@ pub(super) async fn catch_up(
     view: &mut View,
     now: Timestamp,
 ) -> Option<Request> {
-    let deadline = Instant::now() + CATCH_UP_TIMEOUT;
+    let deadline = end_of(CATCH_UP_TIMEOUT);
     let current = if let Some(pod) = &request.old_object {
         pod.clone()
     } else {
         let pod = named_ref("", "v1", "Pod", &request.target.namespace, &request.target.name);
-        timeout_at(deadline, DynamicClient::new(client.clone()).get(&pod)).await.ok()?.ok()??
+        match timeout_at(deadline, DynamicClient::new(client.clone()).get(&pod)).await {
+            Ok(Ok(current)) => current?,
+            // The watches of a slow API server are behind too.
+            Ok(Err(_)) | Err(_) => return for_member_beside_new_pod(request, &view.inventory, now),
+        }
     };
     let mut changes = views.changes();
     loop {
@@ -86,17 +94,45 @@ fn for_other_member(request: &Request, pod: &Object, inventory: &Inventory) -> O
         .flat_map(Health::members_up)
         .map(|id| inventory.pod(id))
         .find(|member| is_related(member))?;
+    Some(renamed(request, other))
+}
+
+/// Returns the same request for another member, if the pod cannot be read and may have become Ready unseen.
+fn for_member_beside_new_pod(
+    request: &Request,
+    inventory: &Inventory,
+    now: Timestamp,
+) -> Option<Request> {
+    let ObjectRef { namespace, name, .. } = &request.target;
+    let group = if let Some(id) = inventory.find_pod(namespace, name) {
+        let pod = inventory.pod(id);
+        let is_new = pod.created.is_some_and(|created| age_of(created, now) < Some(START_PERIOD));
+        if pod.healthy || !is_new && !pod.terminating {
+            return None;
+        }
+        inventory.group(pod.group)
+    } else {
+        let mut groups = inventory.groups_in(namespace).map(|(_, group)| group);
+        groups.find(|group| {
+            group.database.is_some() && name.starts_with(&format!("{}-", group.name))
+        })?
+    };
+    let other = Health::of(inventory, group)?.members_up().next()?;
+    Some(renamed(request, inventory.pod(other)))
+}
+
+fn renamed(request: &Request, other: &Pod) -> Request {
     let rename = |object: &Object| {
         let mut value = object.value().clone();
         value["metadata"]["name"] = json!(other.name.as_str());
         Object::new(value).ok()
     };
-    Some(Request {
+    Request {
         target: ObjectRef { name: other.name.to_string(), ..request.target.clone() },
         object: request.object.as_ref().and_then(rename),
         old_object: request.old_object.as_ref().and_then(rename),
         ..request.clone()
-    })
+    }
 }
 
 #[cfg(test)]

@@ -252,7 +252,9 @@ async fn buffer_body(request: Request) -> Result<Request, Response> {
 /// Returns the time that the steps of a handler may take, leaving time to respond that one timed
 /// out.
 fn inner_budget(caller_timeout: Duration) -> Duration {
-    response_budget(response_budget(caller_timeout))
+    // In an incident, a replica is often short of CPU too, and a late response is no response.
+    let with_reserve = caller_timeout.saturating_sub(Duration::from_millis(250));
+    response_budget(response_budget(caller_timeout)).min(with_reserve)
 }
 
 /// Returns the webhook timeout from the `timeout` query parameter.
@@ -351,9 +353,6 @@ mod tests {
         assert_eq!(webhook_timeout(None), DEFAULT_WEBHOOK_TIMEOUT);
         assert_eq!(response_budget(Duration::from_secs(5)), Duration::from_millis(4750));
         assert_eq!(response_budget(Duration::from_millis(10)), Duration::ZERO);
-        let second = inner_budget(Duration::from_secs(1));
-        assert!(
-            second > Duration::from_millis(900) && second < response_budget(Duration::from_secs(1))
-        );
+        assert_eq!(inner_budget(Duration::from_secs(1)), Duration::from_millis(750));
     }
 }

@@ -2,7 +2,9 @@
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
+mod deadline;
 pub mod reservations;
+mod removals;
 pub mod run;
 pub mod exemption_usage;
 pub(crate) mod denial_history;

@@ -1,6 +1,7 @@
 //! HTTP handlers of the mutating webhook.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use axum::Router;
 use axum::body::Bytes;
@@ -38,6 +39,18 @@ pub struct MutatingWebhook {
     pub outlook: Arc<dyn ViewSource>,
     /// Computes the JSON Patch.
     pub injector: Arc<Injector>,
+}
+
+impl MutatingWebhook {
+    /// Has the injector read what it needs once there are BackupDefaults. Without them, it may lack the permissions.
+    pub(crate) async fn prepare(self: Arc<Self>) {
+        while self.outlook.beside().defaults_objects().next().is_none() {
+            tokio::time::sleep(Duration::from_secs(2)).await;
+        }
+        self.injector.read_ahead().await;
+        // The server treats the end of a task as a failure.
+        std::future::pending::<()>().await;
+    }
 }
 
 /// Path of the mutating webhook that records who confirms a deletion.

@@ -15,6 +15,7 @@ use futures::future::try_join_all;
 use jiff::Timestamp;
 use tokio::sync::{Mutex, MutexGuard};
 
+use super::removals::{AdmittedRemovals, denial_without_reservation};
 pub use crate::admit::view::judge_with_reservations;
 use crate::admit::view::{View, warn_of_reservations};
 use crate::base::calendar::format_measured;
@@ -24,8 +25,8 @@ use crate::cluster::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::{
-    Reservation, build_reservation, ledgers_for_groups, ledgers_for_verdict, pod_health,
-    reserve_removal, with_reservations,
+    Ledger, REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, Reservation, build_reservation, ledgers_for_groups,
+    ledgers_for_verdict, pod_health, reserve_removal, with_reservations,
 };
 use crate::guard::policy::{ReasonCode, Violation};
 use crate::model::inventory::Inventory;
@@ -47,6 +48,7 @@ const LOCK_COUNT: usize = 64;
 pub struct Ledgers {
     store: Arc<dyn LedgerStore>,
     locks: Vec<Mutex<()>>,
+    admitted: AdmittedRemovals,
 }
 
 /// A request and its verdict before reservations are considered.
@@ -80,7 +82,8 @@ impl Ledgers {
     /// Creates ledgers backed by this store.
     #[must_use]
     pub fn new(store: Arc<dyn LedgerStore>) -> Self {
-        Self { store, locks: (0..LOCK_COUNT).map(|_| Mutex::new(())).collect() }
+        let locks = (0..LOCK_COUNT).map(|_| Mutex::new(())).collect();
+        Self { store, locks, admitted: AdmittedRemovals::default() }
     }
 
     /// Reserves what an allowed request may hit. Returns the original verdict, or a denial if other
@@ -106,22 +109,71 @@ impl Ledgers {
         let limit = limit.min(RESERVE_TIMEOUT);
         let reserved = self.reserve(judged, &pending);
         let message = match tokio::time::timeout(limit, reserved).await {
-            Ok(Ok(result)) => return result,
+            Ok(Ok(result)) => {
+                // From then on the ledger decides, because only the leader learns of a refusal.
+                self.remember(judged, &pending, &result.0, REFUSAL_TIMEOUT);
+                return result;
+            }
             Ok(Err(refused)) => format!("failed to reserve targets in the ledger: {refused}"),
             Err(_) => format!(
                 "timed out reserving targets in the ledger after {}",
                 format_measured(limit)
             ),
         };
+        metrics().count(Family::ReservationFailures, &[]);
         if !pending.new.is_removal() {
             return (judged.reservation_failed(&message), Vec::new());
         }
-        // Maintenance does not wait for the ledger. What is known of it still counts.
-        tracing::warn!(object = %judged.request.target, error = message, "judged removal without a reservation");
+        tracing::warn!(object = %judged.request.target, error = message, "failed to reserve a removal");
         let cached: Vec<VersionedLedger> =
             pending.ledgers.iter().filter_map(|(name, _)| self.store.read_cached(name)).collect();
-        let others = judged.other_reservations(&pending.new, &cached);
-        (judged.verdict_with(&others), others)
+        let others = self.other_reservations(judged, &pending, &cached);
+        let mut verdict = judged.verdict_with(&others);
+        if verdict.decision != Decision::Deny
+            && let Some(denial) = denial_without_reservation(judged, &pending.new, &message)
+        {
+            verdict = denial;
+        }
+        self.remember(judged, &pending, &verdict, REMOVAL_TIMEOUT);
+        (verdict, others)
+    }
+
+    /// Counts an admitted removal in this replica for a while, whatever becomes of the ledger.
+    fn remember(
+        &self,
+        judged: JudgedRequest<'_>,
+        pending: &PendingReservation,
+        verdict: &Verdict,
+        period: Duration,
+    ) {
+        if pending.new.is_removal() && !judged.request.dry_run && verdict.decision != Decision::Deny
+        {
+            for (name, _) in &pending.ledgers {
+                self.admitted.add(name, &pending.new, period);
+            }
+        }
+    }
+
+    /// Returns the reservations that count against a new one, without duplicates.
+    fn other_reservations(
+        &self,
+        judged: JudgedRequest<'_>,
+        pending: &PendingReservation,
+        stored: &[VersionedLedger],
+    ) -> Vec<Reservation> {
+        let own: Vec<Ledger> =
+            pending.ledgers.iter().map(|(name, _)| self.admitted.of(name)).collect();
+        let ledgers = stored.iter().map(|versioned| &versioned.ledger).chain(&own);
+        let others = ledgers
+            .flat_map(|ledger| ledger.others(&pending.new, &judged.view.inventory))
+            .filter(|other| !other.has_outlasted_removal(judged.now));
+        let mut distinct: Vec<&Reservation> = Vec::new();
+        for other in others {
+            if !distinct.iter().any(|it| it.is_same(other)) {
+                distinct.push(other);
+            }
+        }
+        distinct.into_iter().cloned().collect()
     }
 
     async fn reserve(
@@ -142,7 +194,7 @@ impl Ledgers {
             }
             let reads = pending.ledgers.iter().map(|it| self.store.read(&it.0));
             let stored = try_join_all(reads).await?;
-            let others = judged.other_reservations(&pending.new, &stored);
+            let others = self.other_reservations(judged, pending, &stored);
             let verdict = judged.verdict_with(&others);
             // A child of an object that was already judged needs no reservation of its own.
             let needs_write = !judged.request.dry_run && verdict.passed.is_none();
@@ -178,7 +230,7 @@ impl Ledgers {
         let Some(stored) = cached else {
             return Ok(None);
         };
-        let others = judged.other_reservations(&pending.new, &stored);
+        let others = self.other_reservations(judged, pending, &stored);
         let verdict = judged.verdict_with(&others);
         if verdict.decision == Decision::Deny || verdict.passed.is_some() {
             return Ok(None);
@@ -285,22 +337,6 @@ impl JudgedRequest<'_> {
         let is_step = chaos::workflow_of(object).is_some() && view.policies.is_by_tool(request);
         let workflow = chaos::parent_of(object, view.inventory.referenced_objects());
         is_step && workflow.is_some_and(|it| !view.inventory.is_live(&it))
-    }
-
-    /// Returns the reservations in these ledgers that count against `new`, without duplicates.
-    fn other_reservations(self, new: &Reservation, stored: &[VersionedLedger]) -> Vec<Reservation> {
-        let inventory = &self.view.inventory;
-        let others = stored
-            .iter()
-            .flat_map(|versioned| versioned.ledger.others(new, inventory))
-            .filter(|other| !other.has_outlasted_removal(self.now));
-        let mut distinct: Vec<&Reservation> = Vec::new();
-        for other in others {
-            if !distinct.iter().any(|it| it.is_same(other)) {
-                distinct.push(other);
-            }
-        }
-        distinct.into_iter().cloned().collect()
     }
 
     /// Returns the verdict with these reservations counted as live.

@@ -4,8 +4,9 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use kube::Client;
-use tokio::time::{Instant, timeout};
+use tokio::time::Instant;
 
+use super::deadline::within;
 use crate::api::policy::GROUP;
 use crate::base::request::Request;
 use crate::cluster::k8s::dynamic::DynamicClient;
@@ -37,7 +38,7 @@ impl StopCheck {
             return None;
         }
         let started = Instant::now();
-        let listed = timeout(LIST_TIMEOUT, list_all(&self.client, EMERGENCY_STOP)).await;
+        let listed = within(LIST_TIMEOUT, list_all(&self.client, EMERGENCY_STOP)).await;
         let listed = listed.into_iter().flatten().flatten();
         let stops: Vec<ActiveStop> = listed.map(|it| ActiveStop::read(&it)).collect();
         if stops.iter().all(|it| inventory.stops().contains(it)) {

@@ -53,10 +53,20 @@ impl<'a> Fixture<'a> {
         count: usize,
         read: fn(&str) -> Vec<Value>,
     ) -> Self {
+        Self::behind_proxy(cluster, count, read, None)
+    }
+
+    /// Like [`Self::with_replicas`], with the port through which the replicas reach the API server.
+    pub(crate) fn behind_proxy(
+        cluster: &'a TestCluster,
+        count: usize,
+        read: fn(&str) -> Vec<Value>,
+        proxy_port: Option<u16>,
+    ) -> Self {
         let files =
             ["webhooks.yaml", "backups.yaml", "deletions.yaml", "../overlays/guard-data/data.yaml"];
         let flags = ["--certificates-webhooks=firebreak,firebreak-deletions,firebreak-data"];
-        let settings = ReplicaSettings { flags: &flags, ..ReplicaSettings::default() };
+        let settings = ReplicaSettings { flags: &flags, proxy_port, ..ReplicaSettings::default() };
         let webhooks = files.into_iter().flat_map(read).collect();
         let guarded = GuardedCluster::with_webhooks(cluster, count, &settings, webhooks);
         guarded.wait_synced();

@@ -29,10 +29,10 @@ spec:
   deletions: {require: Backup}
   limits: {database: {quorum: Keep, primary: WithHealthyStandby}}
 ";
-const MEMBERS: usize = 3;
+pub(super) const MEMBERS: usize = 3;
 
 #[derive(Debug, Clone, Copy)]
-enum Removal {
+pub(super) enum Removal {
     Deletion,
     Eviction,
     Claim,
@@ -40,7 +40,12 @@ enum Removal {
 
 impl Removal {
     /// Sends a request for each of these members at once. Returns the errors.
-    fn send(self, cluster: &TestCluster, namespace: &str, ordinals: &[usize]) -> Vec<String> {
+    pub(super) fn send(
+        self,
+        cluster: &TestCluster,
+        namespace: &str,
+        ordinals: &[usize],
+    ) -> Vec<String> {
         let client = cluster.client_without_retries();
         let requests = ordinals.iter().map(async |ordinal| {
             let name = format!("etcd-{ordinal}");
@@ -68,14 +73,14 @@ impl Removal {
 }
 
 /// Watches the pods or the claims of a namespace, independently of firebreak.
-struct Witness {
+pub(super) struct Witness {
     /// Each number of intact objects that it has seen.
     counts: Arc<Mutex<Vec<usize>>>,
     _task: BackgroundTask,
 }
 
 impl Witness {
-    fn start(cluster: &TestCluster, namespace: &str, kind: &'static str) -> Self {
+    pub(super) fn start(cluster: &TestCluster, namespace: &str, kind: &'static str) -> Self {
         let resource = ApiResource::from_gvk(&GroupVersionKind::gvk("", "v1", kind));
         let api: Api<DynamicObject> =
             Api::namespaced_with(cluster.admin_client(), namespace, &resource);
@@ -87,7 +92,7 @@ impl Witness {
     }
 
     /// Waits until it has seen this many counts, each of which must be a majority.
-    fn assert_quorum_through(&self, changes: usize) {
+    pub(super) fn assert_quorum_through(&self, changes: usize) {
         until("the watch has seen every change", || {
             let counts = self.counts.lock().unwrap().clone();
             assert!(
@@ -238,9 +243,39 @@ fn check_unwritable_ledger(fixture: &Fixture<'_>) {
     cluster.kubectl(&["delete", "rolebinding/firebreak", "-n", "firebreak"]).succeeds();
     // No replacement can start.
     cluster.kubectl(&["cordon", "--selector=kubernetes.io/hostname"]).succeeds();
-    assert_eq!(Removal::Deletion.send(cluster, "votes", &[0]), [""; 0]);
+    until("the permission is gone", || {
+        let output = fixture.send(ACCOUNT, "firebreak", "auth can-i create blastledgers");
+        ensure(output.stdout.starts_with("no"), output.describe())
+    });
+    for removal in [Removal::Deletion, Removal::Eviction, Removal::Claim] {
+        let errors = removal.send(cluster, "votes", &[0, 1, 2]);
+        let retries = errors.iter().filter(|error| error.contains("ReservationFailed"));
+        assert_eq!(retries.count(), MEMBERS, "{removal:?}: {errors:?}");
+    }
+    let metrics = fixture.guarded.guards.all[0].probe("/metrics").unwrap();
+    assert!(metrics.contains("\nfirebreak_reservation_failures_total 9\n"), "{metrics}");
+    cluster
+        .kubectl(&["delete", "pod/ledger-1", "--wait=false", "-n", GUARDED_NAMESPACE])
+        .succeeds();
+
+    let created = fixture.command(&[
+        "exempt",
+        "--override",
+        "--database=votes/etcd",
+        "--for=5m",
+        "--reason=no ledger",
+    ]);
+    until("the override admits it", || {
+        let errors = Removal::Deletion.send(cluster, "votes", &[0]);
+        ensure(errors.is_empty(), errors.concat())
+    });
+    cluster.kubectl(&["delete", "exemption", created.split(' ').next().unwrap()]).succeeds();
     assert_eq!(fixture.guarded.ledgers(), json!([]));
     assert!(fixture.expect("ann", "votes", "delete pod/etcd-1", false).contains("QuorumLost"));
+    until("the member that is down can be repaired", || {
+        let errors = Removal::Deletion.send(cluster, "votes", &[0]);
+        ensure(errors.is_empty(), errors.concat())
+    });
 }
 
 /// Measures the drain of a node with 100 pods, ten of them members of different databases.
@@ -258,7 +293,7 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
         fill_node(cluster, node, round == 0);
         fixture.command(&["exempt", "--webhooks", if is_guarded { "restore" } else { "lift" }]);
         until("the API server has the configuration", || {
-            let report = fixture.command(&["doctor"]);
+            let report = fixture.command(&["doctor", "--verbose"]);
             ensure(report.contains("denied a dry run") == is_guarded, report)
         });
         let started = Instant::now();

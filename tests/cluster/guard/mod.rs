@@ -12,5 +12,7 @@ pub(crate) mod kill_loop;
 pub(crate) mod long;
 pub(crate) mod maintenance;
 pub(crate) mod overrides;
+pub(crate) mod own_removal;
+pub(crate) mod slow_server;
 pub(crate) mod reservations;
 pub(crate) mod updates;

@@ -71,7 +71,9 @@ fn check_override(fixture: &Fixture<'_>) {
     let receiver = subscribe(fixture.cluster);
     let denial = fixture.expect("ann", NAMESPACE, SECOND_MEMBER, false);
     let advice = denial.lines().find_map(|line| line.trim().strip_prefix("firebreak ")).unwrap();
-    let created = expect_output(fixture, advice, "by pager: TEXT");
+    expect_output(fixture, advice, "is a placeholder");
+    let created = expect_output(fixture, &advice.replace("TEXT", "disk"), "by pager: disk");
+    expect_output(fixture, "doctor", "because of an override");
     fixture.expect("ann", NAMESPACE, SECOND_MEMBER, true);
     sync_with_pruning(fixture);
     fixture.expect("ann", NAMESPACE, SECOND_MEMBER, true);
@@ -123,7 +125,7 @@ fn add_stuck_pod(cluster: &TestCluster) {
         "spec": {"schedulerName": "none", "containers": [{"name": "server", "image": "server:1"}],
             "initContainers": [{"name": "archiver", "image": "archiver:1", "restartPolicy": "Always"}]}});
     cluster.create(&pod, "pods").unwrap();
-    let status = json!({"status": {"initContainerStatuses": [{"name": "archiver", "image": "pause:3", "imageID": "",
+    let status = json!({"status": {"initContainerStatuses": [{"name": "archiver", "image": "registry.example.com/idle:3", "imageID": "",
         "ready": false, "started": false, "restartCount": 1, "state": {"running": {}}}]}});
     cluster
         .request(
@@ -152,6 +154,7 @@ fn check_stuck_sidecar(fixture: &Fixture<'_>) {
 fn check_data(fixture: &Fixture<'_>) {
     let created =
         expect_output(fixture, "exempt --override --all --data --for 15m --reason move", "DATA");
+    assert!(created.contains("recent/etcd, which has no backup"), "{created}");
     fixture.expect("ann", NAMESPACE, DATA, true);
     fixture
         .cluster

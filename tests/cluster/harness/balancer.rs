@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::io::{self, Read as _, Write as _};
 use std::net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, Condvar, Mutex};
+use std::sync::{Arc, Condvar, Mutex, mpsc};
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use super::control_plane::lock;
 
@@ -45,6 +45,7 @@ struct Shared {
     open: Mutex<BTreeMap<usize, TcpStream>>,
     next_backend: AtomicUsize,
     accepted: AtomicUsize,
+    delay: Mutex<Duration>,
 }
 
 /// A listening port and the backends that it forwards to.
@@ -66,6 +67,7 @@ impl Balancer {
             open: Mutex::default(),
             next_backend: AtomicUsize::new(0),
             accepted: AtomicUsize::new(0),
+            delay: Mutex::default(),
         });
         let acceptor = Arc::clone(&shared);
         thread::spawn(move || {
@@ -97,6 +99,11 @@ impl Balancer {
             // It may be closed already.
             drop(stream.shutdown(Shutdown::Both));
         }
+    }
+
+    /// Delays all responses by this much, also the events of watches. A TLS handshake is not delayed.
+    pub(crate) fn set_delay(&self, delay: Duration) {
+        *lock(&self.shared.delay) = delay;
     }
 
     /// Returns the number of connections accepted so far.
@@ -138,26 +145,55 @@ impl Shared {
             drop(side.set_nodelay(true));
         }
         lock(&self.open).insert(number, client);
-        let for_requests = Arc::clone(self);
-        let for_responses = Arc::clone(self);
-        thread::spawn(move || for_requests.copy(number, [client_reader, upstream], false));
-        thread::spawn(move || for_responses.copy(number, [upstream_reader, client_writer], true));
+        let sent = Arc::new(AtomicUsize::new(0));
+        let (for_requests, for_responses, counted) =
+            (Arc::clone(self), Arc::clone(self), Arc::clone(&sent));
+        thread::spawn(move || {
+            for_requests.copy(number, [client_reader, upstream], || {
+                counted.fetch_add(1, Ordering::SeqCst);
+                Some(Duration::ZERO)
+            });
+        });
+        thread::spawn(move || {
+            for_responses.copy(number, [upstream_reader, client_writer], || {
+                // The first thing that a client sends is its hello.
+                let is_handshake = sent.load(Ordering::SeqCst) < 2;
+                let delay = if is_handshake { Duration::ZERO } else { *lock(&for_responses.delay) };
+                for_responses.may_respond().then_some(delay)
+            });
+        });
     }
 
-    /// Copies from one stream to the other until either closes, then closes both.
-    fn copy(&self, number: usize, [mut from, mut to]: [TcpStream; 2], is_response: bool) {
+    /// Copies from one stream to the other until either closes, then closes both. `delay_of_next` is called for each
+    /// piece, and returns `None` to close them at once.
+    fn copy(
+        &self,
+        number: usize,
+        [mut from, mut to]: [TcpStream; 2],
+        delay_of_next: impl Fn() -> Option<Duration>,
+    ) {
         let mut buffer = vec![0; 16 << 10];
-        while let Ok(length @ 1..) = from.read(&mut buffer) {
-            if is_response && !self.may_respond() {
-                break;
+        let (queue, queued) = mpsc::channel::<(Instant, Vec<u8>)>();
+        let Ok(source) = from.try_clone() else { return };
+        let writer = thread::spawn(move || {
+            for (due, piece) in queued {
+                thread::sleep(due.saturating_duration_since(Instant::now()));
+                if to.write_all(&piece).is_err() {
+                    break;
+                }
             }
-            if to.write_all(&buffer[..length]).is_err() {
+            // Either side may be closed already.
+            drop(source.shutdown(Shutdown::Both));
+            drop(to.shutdown(Shutdown::Both));
+        });
+        while let Ok(length @ 1..) = from.read(&mut buffer) {
+            let Some(delay) = delay_of_next() else { break };
+            if queue.send((Instant::now() + delay, buffer[..length].to_vec())).is_err() {
                 break;
             }
         }
-        // Either side may be closed already.
-        drop(from.shutdown(Shutdown::Both));
-        drop(to.shutdown(Shutdown::Both));
+        drop(queue);
+        writer.join().expect("the writer should not panic");
         lock(&self.open).remove(&number);
     }
 

@@ -19,7 +19,7 @@ pytestmark = pytest.mark.tools(CLOUDNATIVE_PG, S3)
 
 ALERT = "FirebreakArchiveFailing"
 CAUSE = "WAL archiving is failing"
-COMMANDS = [["backups"], ["databases", "source"], ["risks", "--all"], ["audit"], ["doctor"]]
+COMMANDS = [["backups"], ["databases", "source"], ["risks", "--all"], ["audit"], ["doctor", "--verbose"]]
 PROMETHEUS = "127.0.0.1:9099"
 
 

@@ -1,6 +1,11 @@
 """A database loses its primary, or a member."""
 
 import re
+import time
+from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import contextmanager
+from threading import Event
 
 import pytest
 
@@ -12,7 +17,7 @@ from harness.postgres import Postgres
 from harness.results import Results
 from harness.runs import outcome, target
 from harness.system import until
-from test_failover import check_primary_failover
+from test_failover import PROBE_INTERVAL, check_primary_failover
 
 
 @pytest.mark.parametrize("enforced", [pytest.param(True, id="enforced")], indirect=True)
@@ -20,6 +25,50 @@ def test_primary_failover_reports_the_downtime_that_the_client_saw(
     firebreak: Firebreak, postgres: Postgres, client: Client, enforced: bool, results: Results
 ) -> None:
     check_primary_failover(firebreak, postgres, client, enforced, results)
+
+
+@contextmanager
+def starved(node: Node) -> Iterator[None]:
+    """Lets the node's firebreak run for a tenth of the time, in bursts, as a CPU limit does."""
+    processes = node.run("busybox", "pidof", "firebreak").split()
+    done = Event()
+
+    def throttle() -> None:
+        while not done.is_set():
+            node.run("busybox", "kill", "-STOP", *processes)
+            time.sleep(2.7)
+            node.run("busybox", "kill", "-CONT", *processes)
+            time.sleep(0.3)
+
+    with ThreadPoolExecutor() as pool:
+        throttling = pool.submit(throttle)
+        try:
+            yield
+        finally:
+            done.set()
+            throttling.result()
+
+
+def test_starved_run_does_not_blame_the_database(
+    node: Node, firebreak: Firebreak, postgres: Postgres, client: Client, results: Results
+) -> None:
+    postgres.back_up()
+    primary, start = postgres.primary(), client.next_write()
+
+    run = firebreak.start("primary-fails-over")
+    until("the fault", lambda: run.status().get("injection"), timeout=200)
+    with starved(node):
+        until("a failover", lambda: postgres.primary() != primary)
+        client.next_write()
+        time.sleep(30)
+    status = run.close()
+
+    seen = client.since(start)
+    results.add("Primary failover, firebreak starved of CPU", f"{outcome(status)}; {status['message']}", str(seen))
+    assert seen.failed > 0
+    if status["outcome"] != "Inconclusive":
+        assert outcome(status) == "Passed (Recovered)"
+        assert status["metrics"]["downtimeSeconds"] == pytest.approx(seen.longest_gap, abs=2 * PROBE_INTERVAL)
 
 
 def test_asynchronous_failover_counts_the_lost_rows_and_stops_chaos(

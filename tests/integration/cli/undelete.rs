@@ -57,6 +57,39 @@ async fn start(objects: Vec<Value>) -> StoredCluster {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn volumes_come_back_by_their_names_when_the_records_are_gone() {
+    let mut objects = deleted("etcd", &[&stateful_set()], &["db-0", "db-1", "db-2"]).split_off(1);
+    let cluster = start(objects.clone()).await;
+    assert_output(
+        &cluster.run("undelete shop/other --yes"),
+        2,
+        &["no volume has had a claim of that name"],
+    );
+    assert_output(
+        &cluster.run("undelete shop/db --yes"),
+        0,
+        &["No record of shop/db is left", "StatefulSet db"],
+    );
+    for member in ["db-0", "db-1", "db-2"] {
+        assert_eq!(
+            cluster.find(&format!("/persistentvolumeclaims/data-{member}"))["spec"]["volumeName"],
+            member
+        );
+    }
+
+    let mut of_successor = objects[0].clone();
+    of_successor["metadata"]["name"] = "later".into();
+    objects.push(of_successor);
+    let ambiguous = start(objects).await;
+    assert_output(
+        &ambiguous.run("undelete shop/db --yes"),
+        1,
+        &["get persistentvolumes db-0 later"],
+    );
+    assert_eq!(ambiguous.writes(), [""; 0]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn xtradb_without_its_first_volume_gives_the_first_member_another_one() {
     let resource = named("pxc.percona.com/v1", "PerconaXtraDBCluster", "db", &json!({}));
     let mut objects = deleted("mysql", &[&resource], &["db-pxc-0", "db-pxc-1", "db-pxc-2"]);

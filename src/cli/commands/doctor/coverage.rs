@@ -233,6 +233,14 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
     if let Some(reason) = ailing.and_then(Health::complaint) {
         finding.details.push(format!("it is unhealthy: {reason}"));
         fixes.push("repair it before any experiment".to_owned());
+    } else if healthy == 0 && (database.paused || group.size == 0) {
+        finding.details.push("it is stopped, and serves no client".to_owned());
+        fixes.push("if it should run, resume it or scale it up".to_owned());
+    } else if database.paused {
+        finding
+            .details
+            .push("it is paused, so its operator does not repair it or fail over".to_owned());
+        fixes.push("when the work on it is done, resume it".to_owned());
     } else if ailing.is_some() {
         fixes.push(format!(
             "see which members are down: `firebreak databases {}/{}`",
@@ -312,6 +320,19 @@ mod tests {
             pod
         });
         pods.chain([set]).collect()
+    }
+
+    #[test]
+    fn database_that_is_stopped_is_not_ok() {
+        let hibernated = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "spec": {"instances": 3},
+            "metadata": {"namespace": "shop", "name": "pg", "annotations": {"cnpg.io/hibernation": "on"}}});
+        let mut scaled_down = postgres(["primary", "replica"]).pop().unwrap();
+        scaled_down["spec"]["replicas"] = 0.into();
+        for database in [hibernated, scaled_down] {
+            let observed =
+                Observation::with([database, policy(&json!({"limits": {"database": {}}}))]);
+            observed.assert_finds(Check::Databases, Status::Warning, "serves no client");
+        }
     }
 
     #[test]

@@ -13,6 +13,7 @@ mod webhook;
 mod coverage;
 mod data_guard;
 mod protection;
+mod lost_guards;
 mod maintenance;
 mod memory;
 mod backups;
@@ -26,6 +27,7 @@ use std::io::Write;
 
 use clap::Args;
 
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
@@ -45,6 +47,11 @@ pub(crate) struct DoctorArgs {
     /// Check only whether stored objects would stop a rollback to this release
     #[arg(long, value_enum, value_name = "VERSION")]
     rollback_to: Option<Release>,
+    /// Show every finding in full, also those that are ok
+    #[arg(long, short)]
+    verbose: bool,
+    #[command(flatten)]
+    edition: EditionArgs,
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
@@ -54,7 +61,7 @@ pub(crate) struct DoctorArgs {
 
 impl DoctorArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let observed = observe::observe(&self.live, self.namespace.as_deref())?;
+        let observed = observe::observe(&self.live, self.namespace.as_deref(), self.edition)?;
         let findings = match self.rollback_to {
             Some(release) => rollback::check(&observed.stored, release),
             None => diagnose(&observed),
@@ -62,7 +69,11 @@ impl DoctorArgs {
         let protection = self.rollback_to.is_none().then(|| Protection::of(&observed, &findings));
         let report = DoctorReport::new(observed.namespace, protection, findings);
         match self.format {
-            Format::Text => write!(out, "{}", sanitize_text(&report.text()))?,
+            Format::Text => write!(
+                out,
+                "{}",
+                sanitize_text(&report.text(self.verbose || self.rollback_to.is_some()))
+            )?,
             Format::Json => crate::cli::report::write(out, &report)?,
         }
         Ok(report.outcome())
@@ -87,13 +98,19 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
         findings.extend(maintenance::check_policies(observed, &policies));
         findings.push(data_guard::check(observed, &inventory));
         findings.extend(maintenance::check_overrides(observed, &inventory, &policies));
+        // What restores a guard is the first advice.
+        let mut of_guards = lost_guards::check(observed, &inventory, &policies);
+        if observed.requires_every_guard {
+            of_guards.extend(protection::missing_guards(observed, &findings));
+        }
+        findings.splice(..0, of_guards);
     }
     findings
 }
 
 impl HasInputs for DoctorArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs::of_live(&mut self.live)
+        Inputs { edition: Some(&mut self.edition), ..Inputs::of_live(&mut self.live) }
     }
 }
 

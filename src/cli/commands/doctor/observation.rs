@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use super::access::Access;
 use super::rollback::StoredObjects;
+use crate::api::history::intervention::Intervention;
 use crate::api::policy::GROUP;
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::Accounts;
@@ -50,6 +51,10 @@ pub(super) struct Observation {
     pub(super) is_confined: Result<bool, String>,
     /// The objects of firebreak's own kinds that a rollback would affect.
     pub(super) stored: StoredObjects,
+    /// The recent entries of the history that may show the removal of a guard.
+    pub(super) interventions: Result<Vec<Intervention>, String>,
+    /// Whether a guard that is missing is a problem.
+    pub(super) requires_every_guard: bool,
 }
 
 /// One webhook of a configuration.
@@ -145,6 +150,8 @@ mod tests {
                 stop_dry_runs: Ok(Vec::new()),
                 is_confined: Ok(true),
                 stored: StoredObjects::default(),
+                interventions: Ok(Vec::new()),
+                requires_every_guard: false,
             }
         }
 

@@ -1,7 +1,6 @@
 //! Sends the requests of `doctor`: gets, lists, dry runs and SubjectAccessReviews.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::time::Duration;
 
 use jiff::Timestamp;
 use k8s_openapi::api::admissionregistration::v1::{
@@ -19,17 +18,19 @@ use tokio::time::timeout;
 
 use super::access::{self, Access};
 use super::observation::{DryRun, Observation, Webhook};
-use super::{confinement, rollback, stops};
+use super::{confinement, lost_guards, rollback, stops};
 use crate::admit::ping;
-use crate::api::policy::{BlastRadiusPolicy, GROUP, VERSION};
+use crate::api::policy::{BlastRadiusPolicy, GROUP, POLICY, VERSION};
 use crate::api::stop::EmergencyStop;
 use crate::base::request::User;
 use crate::base::yaml;
 use crate::chaos::Accounts;
+use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::webhook_state::{DRY_RUN_NAME, deleted_resources, policy_ping, stop_ping};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::cluster::k8s::request_timeout::{self, describe_timeout};
 use crate::cluster::k8s::watch::ListedKind;
 use crate::cluster::tls::cert_info::CertInfo;
 use crate::cluster::tls::parse_certificates;
@@ -37,14 +38,13 @@ use crate::model::inventory::ClusterCache;
 use crate::server::manifests::{NAME, NAMESPACE};
 use crate::server::process::webhook_configurations::LIFTED;
 
-/// Timeout of a request. It exceeds the longest webhook timeout, so that the API server's error is shown.
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(35);
 const MAX_CONCURRENT_REVIEWS: usize = 8;
 
 /// Reads the cluster. Fails only if the API server does not respond at all.
 pub(super) fn observe(
     live: &LiveClusterArgs,
     namespace: Option<&str>,
+    edition: EditionArgs,
 ) -> anyhow::Result<Observation> {
     let mut served = Vec::new();
     let mut cluster = ClusterCache::default();
@@ -91,6 +91,12 @@ pub(super) fn observe(
             },
             stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, account)).await,
             stored: Box::pin(rollback::list(&client)).await,
+            interventions: Box::pin(lost_guards::recent_interventions(&dynamic, Timestamp::now()))
+                .await,
+            requires_every_guard: edition
+                .or_of(cluster.all(GROUP, POLICY))
+                .defaults()
+                .requires_every_guard,
             namespace,
             served,
             cluster,
@@ -111,11 +117,12 @@ async fn impersonate(live: &LiveClusterArgs, namespace: &str) -> Result<Client, 
 }
 
 pub(super) async fn send<T>(request: impl Future<Output = kube::Result<T>>) -> Result<T, String> {
-    match timeout(REQUEST_TIMEOUT, Box::pin(request)).await {
+    let limit = request_timeout::or(request_timeout::DEFAULT);
+    match timeout(limit, Box::pin(request)).await {
         Ok(Ok(response)) => Ok(response),
         Ok(Err(kube::Error::Api(status))) => Err(status.message.clone()),
         Ok(Err(error)) => Err(error.to_string()),
-        Err(_) => Err(format!("request timed out after {REQUEST_TIMEOUT:?}")),
+        Err(_) => Err(format!("request {}", describe_timeout(limit))),
     }
 }
 

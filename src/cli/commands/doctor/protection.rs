@@ -7,18 +7,12 @@ use serde::Serialize;
 use super::data_guard;
 use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status, counted};
+use crate::api::history::intervention::Area;
 use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, GroupId, Inventory};
 
 const RECOMMENDED: &str = "turn every guard on: upgrade the release with `--reuse-values --values manifests/chart/values-recommended.yaml`, or apply overlays/recommended";
 const DRAFT: &str = "apply the draft policies, which deny nothing yet: `firebreak init policy --context | kubectl apply --filename -`";
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-enum Area {
-    Chaos,
-    Maintenance,
-    Data,
-}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 enum State {
@@ -42,6 +36,8 @@ struct Guard {
     databases: usize,
     enforced: usize,
     watched: usize,
+    /// Number of databases for which an override lifts it.
+    overridden: usize,
 }
 
 #[derive(Debug, Serialize)]
@@ -52,19 +48,6 @@ pub(super) struct Protection {
 }
 
 impl Area {
-    /// Returns how a policy treats every violation in this area, unless it leaves some alone.
-    fn enforcement(self, policy: &Policy, policies: &PolicySet) -> Option<Enforcement> {
-        match self {
-            _ if policy.is_conditional() => None,
-            Self::Chaos => policy.limits_databases().then_some(policy.enforcement),
-            Self::Maintenance => policy.guards_maintenance().then_some(policy.enforcement),
-            Self::Data => policies
-                .deletion_policies()
-                .any(|(other, _)| other.name == policy.name)
-                .then(|| policy.deletion_enforcement()),
-        }
-    }
-
     fn webhooks(self, observed: &Observation) -> (&Result<Vec<Webhook>, String>, &DryRun) {
         match self {
             Self::Chaos => (&observed.webhooks, &observed.policy_dry_run),
@@ -101,22 +84,30 @@ impl Area {
     ) -> Guard {
         let strictest = |applies: &dyn Fn(&Policy) -> bool| {
             let applying = policies.policies().iter().filter(|policy| applies(policy));
-            applying.filter_map(|policy| self.enforcement(policy, policies)).max()
+            applying.filter_map(|policy| policy.enforcement_in(self)).max()
         };
         let is_database = |(id, group): &(GroupId, &Group)| match self {
             _ if group.is_scratch => false,
             Self::Data => inventory.data(*id).is_some(),
             Self::Chaos | Self::Maintenance => group.database.is_some(),
         };
+        let mut overridden = 0;
         let mut levels: Vec<Option<Enforcement>> = inventory
             .groups()
             .filter(is_database)
             .map(|(id, group)| {
                 let is_data = self == Self::Data;
-                let is_open = is_data && data_guard::is_open(id, observed, policies, inventory)
-                    || self != Self::Chaos
-                        && policies.is_overridden(id, is_data, inventory, observed.now);
-                strictest(&|policy| !is_open && policy.protects.covers(group, &[], inventory))
+                let is_open = is_data && data_guard::is_open(id, observed, policies, inventory);
+                let level =
+                    strictest(&|policy| !is_open && policy.protects.covers(group, &[], inventory));
+                if level.is_some()
+                    && self != Self::Chaos
+                    && policies.is_overridden(id, is_data, inventory, observed.now)
+                {
+                    overridden += 1;
+                    return None;
+                }
+                level
             })
             .collect();
         let databases = levels.len();
@@ -135,7 +126,7 @@ impl Area {
         } else {
             State::NoPolicy
         };
-        Guard { area: self, state, databases, enforced, watched }
+        Guard { area: self, state, databases, enforced, watched, overridden }
     }
 }
 
@@ -143,15 +134,36 @@ impl Protection {
     pub(super) fn of(observed: &Observation, findings: &[Finding]) -> Self {
         let inventory = observed.cluster.inventory();
         let policies = crate::cluster::k8s::watch::policies(&observed.cluster);
-        let guards = [Area::Chaos, Area::Maintenance, Area::Data].map(|area| {
+        let guards = Area::ALL.map(|area| {
             let guard = area.coverage(observed, &inventory, &policies);
             match area.defect(observed, findings) {
-                Some(state) => Guard { state, enforced: 0, watched: 0, ..guard },
+                Some(state) => Guard { state, enforced: 0, watched: 0, overridden: 0, ..guard },
                 None => guard,
             }
         });
         Self { next_step: next_step(&guards, &policies, findings), guards }
     }
+}
+
+/// Returns a problem for each guard that is not installed, or has no policy.
+pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Vec<Finding> {
+    let guards = Protection::of(observed, findings).guards;
+    let missing = guards.iter().filter_map(|guard| {
+        let fix = match guard.state {
+            State::Off => RECOMMENDED,
+            State::NoPolicy if guard.overridden == 0 => DRAFT,
+            State::Enforced
+            | State::Partial
+            | State::Watched
+            | State::NoPolicy
+            | State::NotWorking
+            | State::NotVerified => return None,
+        };
+        let message =
+            format!("the edition requires the guard on {}, and it is {guard}", guard.area.name());
+        Some(Check::Guards.finding(Status::Problem, message).fix(fix))
+    });
+    missing.collect()
 }
 
 fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> String {
@@ -160,6 +172,9 @@ fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> St
     let failed = first(Status::Problem)
         .or_else(|| first(Status::NotVerified))
         .or_else(|| findings.iter().find(|finding| finding.check == Check::Overrides));
+    if let Some(Finding { check: Check::Guards, fix: Some(fix), .. }) = failed {
+        return fix.clone();
+    }
     if failed.is_some_and(|finding| finding.check == Check::Policies) && policies.is_empty() {
         return DRAFT.to_owned();
     }
@@ -212,6 +227,17 @@ impl Display for Guard {
             all => format!(" for {count} of {}", counted(all, "database")),
         };
         match self.state {
+            State::NoPolicy if self.overridden > 0 => {
+                write!(f, "OPEN{}, because of an override", extent(self.overridden))
+            }
+            State::Partial | State::Watched if self.overridden > 0 => {
+                write!(
+                    f,
+                    "enforced{}, and OPEN for {} because of an override",
+                    extent(enforced),
+                    self.overridden
+                )
+            }
             State::Partial if watched > 0 => {
                 write!(f, "enforced{}, and only watched for {watched}", extent(enforced))
             }
@@ -229,7 +255,7 @@ impl Display for Protection {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(f, "Protection")?;
         for guard in &self.guards {
-            writeln!(f, "  {:12}  {guard}", format!("{:?}", guard.area).to_lowercase())?;
+            writeln!(f, "  {:12}  {guard}", guard.area.name())?;
         }
         writeln!(
             f,
@@ -302,7 +328,42 @@ mod tests {
             "spec": {"policies": ["*"], "permits": ["Override"], "objects": {"namespaces": ["db"]}, "override": {},
                 "from": "2025-12-31T23:50:00Z", "until": "2026-01-01T00:05:00Z", "reason": "a failing disk", "approvedBy": "on-call"}});
         observed.cluster.put(crate::base::object::Object::new(exemption).unwrap());
-        assert_states(&observed, [State::Enforced, State::NoPolicy, State::Enforced], "Overrides");
+        assert_states(
+            &observed,
+            [State::Enforced, State::NoPolicy, State::Enforced],
+            "OPEN for 1 of 1 database, because of an override",
+        );
+    }
+
+    #[test]
+    fn guard_that_was_removed_is_a_problem_until_it_is_enforced_again() {
+        let removal = json!({"time": "2025-12-31T20:00:00Z", "user": "ann", "object": "BlastRadiusPolicy data", "effect": "", "reason": "",
+            "endedGuards": [{"area": "Data", "databases": ["db/pg", "db/gone"]}]});
+        let with_history = |changes: &Value| {
+            let mut observed = guarded("Delete", changes);
+            observed.interventions = Ok(vec![serde_json::from_value(removal.clone()).unwrap()]);
+            observed
+        };
+        for changes in [json!({"deletions": null}), json!({"enforcement": "Audit"})] {
+            let observed = with_history(&changes);
+            observed.assert_finds(Check::Guards, Status::Problem, "db/pg");
+            let protection = Protection::of(&observed, &diagnose(&observed));
+            assert!(protection.next_step.contains("BlastRadiusPolicy data"), "{protection}");
+        }
+        assert!(
+            diagnose(&with_history(&json!({})))
+                .iter()
+                .all(|finding| finding.check != Check::Guards)
+        );
+    }
+
+    #[test]
+    fn missing_guard_is_a_problem_only_under_the_edition() {
+        let mut observed = guarded("Delete", &json!({}));
+        observed.deletion_webhooks = Ok(Vec::new());
+        assert!(diagnose(&observed).iter().all(|finding| finding.status != Status::Problem));
+        observed.requires_every_guard = true;
+        observed.assert_finds(Check::Guards, Status::Problem, "guard on maintenance");
     }
 
     #[test]

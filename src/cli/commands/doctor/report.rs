@@ -16,6 +16,7 @@ const MAX_SHOWN_DETAILS: usize = 8;
 /// Subject of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 pub(super) enum Check {
+    Guards,
     Webhook,
     Certificate,
     Cluster,
@@ -133,10 +134,14 @@ impl DoctorReport {
         }
     }
 
-    pub(super) fn text(&self) -> String {
+    /// Without `is_verbose`, only the findings that need attention are shown in full.
+    pub(super) fn text(&self, is_verbose: bool) -> String {
         let mut text = self.protection.as_ref().map(ToString::to_string).unwrap_or_default();
         let mut heading = None;
-        for finding in &self.findings {
+        let is_shown = |finding: &&Finding| {
+            is_verbose || ![Status::Ok, Status::Note].contains(&finding.status)
+        };
+        for finding in self.findings.iter().filter(is_shown) {
             if heading.replace(finding.check) != Some(finding.check) {
                 let _ = writeln!(text, "{}", finding.check.heading());
             }
@@ -150,6 +155,9 @@ impl DoctorReport {
                 let _ = writeln!(text, "{:18}{}", "", escape_to_one_line(line));
             }
         }
+        if !is_verbose {
+            text.push_str(&self.summary_of_others());
+        }
         let _ = writeln!(
             text,
             "\n{}, {}, {} not verified",
@@ -157,6 +165,42 @@ impl DoctorReport {
             counted(self.summary.warnings, "warning"),
             self.summary.not_verified
         );
+        text
+    }
+
+    /// Returns one line for the notes of each check, and one for all checks that are ok.
+    fn summary_of_others(&self) -> String {
+        let mut checks: Vec<Check> = Vec::new();
+        for finding in &self.findings {
+            if !checks.contains(&finding.check) {
+                checks.push(finding.check);
+            }
+        }
+        let mut text = "Other checks, which --verbose shows in full\n".to_owned();
+        let mut passed = Vec::new();
+        for check in checks {
+            let findings = || self.findings.iter().filter(|finding| finding.check == check);
+            let notes: Vec<&Finding> =
+                findings().filter(|finding| finding.status == Status::Note).collect();
+            if let [first, others @ ..] = notes.as_slice() {
+                let more = if others.is_empty() {
+                    String::new()
+                } else {
+                    format!(" (and {} more)", others.len())
+                };
+                let _ = writeln!(
+                    text,
+                    "  {}  {}{more}",
+                    label(Status::Note),
+                    escape_to_one_line(&first.message)
+                );
+            } else if findings().all(|finding| finding.status == Status::Ok) {
+                passed.push(check.heading());
+            }
+        }
+        if !passed.is_empty() {
+            let _ = writeln!(text, "  {}  {}", label(Status::Ok), passed.join(", "));
+        }
         text
     }
 }
@@ -195,10 +239,25 @@ mod tests {
     }
 
     #[test]
+    fn short_text_does_not_grow_with_the_databases_and_calls_no_check_ok_that_has_a_warning() {
+        let mut findings = vec![Check::Databases.finding(Status::Ok, "healthy"); 50];
+        findings.extend(vec![Check::Backups.finding(Status::Note, "no backup").fix("add one"); 50]);
+        let text = |findings: &[Finding]| {
+            DoctorReport::new(String::new(), None, findings.to_vec()).text(false)
+        };
+        let short = text(&findings);
+        assert!(short.lines().count() == 5 && short.contains("no backup (and 49 more)"), "{short}");
+        assert!(short.contains("ok            Databases"), "{short}");
+        findings.push(Check::Databases.finding(Status::Warning, "paused").fix("resume it"));
+        let warned = text(&findings);
+        assert!(warned.contains("fix: resume it") && !warned.contains("ok   "), "{warned}");
+    }
+
+    #[test]
     fn text_shortens_details_and_lets_no_message_forge_a_line() {
         let finding = Check::Runs.finding(Status::Note, "off\n  ok  forged");
         let finding = finding.details((0..11).map(|it| it.to_string())).fix("enable");
-        let text = DoctorReport::new(String::new(), None, vec![finding]).text();
+        let text = DoctorReport::new(String::new(), None, vec![finding]).text(true);
         let lines: Vec<&str> = text.lines().map(str::trim).collect();
         assert!(lines[1].ends_with("forged"), "{text}");
         assert_eq!(lines[9..12], ["7", "and 3 more", "fix: enable"]);

@@ -368,7 +368,10 @@ fn verify(
 impl HasInputs for ExemptArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         if self.overriding.is_override || self.webhooks.is_some() {
-            return Inputs::of_live(&mut self.inputs.meant.live);
+            return Inputs {
+                edition: Some(&mut self.edition),
+                ..Inputs::of_live(&mut self.inputs.meant.live)
+            };
         }
         Inputs {
             paths: Some(&mut self.paths),

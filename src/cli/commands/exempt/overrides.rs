@@ -1,28 +1,31 @@
 //! `firebreak exempt --override`: creates the Exemption with which on-call gets past a denial.
 
-use std::io::Write;
+use std::io::{IsTerminal as _, Write};
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 use clap::Args;
 use jiff::Timestamp;
-use serde_json::json;
+use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::ExemptArgs;
 use crate::api::common::added::OverrideSpec;
-use crate::api::policy::{EXEMPTION, GROUP, VERSION};
+use crate::api::policy::{EXEMPTION, GROUP, POLICY, VERSION};
 use crate::base::object::Object;
 use crate::cli::commands::status::chaos::read_cluster;
 use crate::cli::commands::stop::all::find_database;
 use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::lookup::{NamespacedName, require_namespace};
+use crate::cli::inputs::session::read_agreement;
 use crate::cli::inputs::webhook_state::DryRun;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text};
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
+use crate::cluster::k8s::stored_runs::list_all;
 use crate::guard::policy::PolicySet;
 use crate::guard::policy::overrides::{ANY, MAX_VALIDITY, PERMIT};
+use crate::model::assessment::Assessment;
 use crate::model::inventory::Inventory;
 use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted};
 
@@ -30,6 +33,10 @@ use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted
 const CLOCK_SKEW: Duration = Duration::from_mins(5);
 /// Longest pause of a replica's cache, after which it has the override.
 const CACHE_DELAY: Duration = Duration::from_secs(2);
+/// What printed commands and manuals have in place of a reason.
+const PLACEHOLDERS: [&str; 4] = ["TEXT", "REASON", "TODO", "..."];
+/// Number of databases that are named before an override is created.
+const MAX_LISTED: usize = 10;
 
 #[derive(Debug, Clone, Args)]
 #[group(skip)]
@@ -47,6 +54,53 @@ pub(super) struct OverrideArgs {
     /// Make the override also admit requests that destroy data, such as deleting the database
     #[arg(long, requires = "is_override")]
     data: bool,
+    /// Do not ask before an override with --all or --data
+    #[arg(long, short, requires = "is_override")]
+    yes: bool,
+}
+
+/// Says what an override of this scope lets any user do who has the RBAC permission.
+fn exposure(object: &Object, inventory: Option<&Inventory>) -> String {
+    let spec = &object.value()["spec"];
+    let is_about_data = spec["override"]["data"] == true;
+    let losses = if is_about_data {
+        "remove all pods, and DESTROY THE DATA,"
+    } else {
+        "remove all pods at once"
+    };
+    let start = format!(
+        "until {}, any user with the permission can {losses} of",
+        spec["until"].as_str().unwrap_or_default()
+    );
+    let Some(inventory) = inventory else {
+        return format!("{start} every database in its scope; they could not be listed");
+    };
+    let is_in = |field: &Value, name: &str| field.is_null() || field == name;
+    let covered = inventory.groups().map(|(_, group)| group).filter(|group| {
+        !group.is_scratch
+            && is_in(&spec["objects"]["namespaces"][0], &group.namespace)
+            && is_in(&spec["override"]["database"], &group.name)
+    });
+    let describe = |database: Assessment<'_>| match database.latest() {
+        Err(_) if is_about_data => {
+            format!("  {}, which has no backup that is known to count", database.group)
+        }
+        Ok(_) | Err(_) => format!("  {}", database.group),
+    };
+    let now = Timestamp::now();
+    let mut lines: Vec<String> =
+        covered.filter_map(|group| Assessment::of(inventory, group, now)).map(describe).collect();
+    let count = lines.len();
+    if count > MAX_LISTED {
+        lines.truncate(MAX_LISTED);
+        lines.push(format!("  and {} more", count - MAX_LISTED));
+    }
+    if spec["override"]["database"].is_null() {
+        lines.push(
+            "and of each that is created meanwhile; for one database, use --database".to_owned(),
+        );
+    }
+    format!("{start}\n{}", lines.join("\n"))
 }
 
 impl ExemptArgs {
@@ -57,6 +111,13 @@ impl ExemptArgs {
             "--override needs --database, --namespace or --all"
         );
         ensure!(self.validity <= Some(MAX_VALIDITY), "an override lasts at most 1d");
+        let reason = self.reason.as_deref().unwrap_or_default().trim();
+        ensure!(
+            !PLACEHOLDERS.iter().any(|placeholder| reason
+                .trim_matches(['<', '>'])
+                .eq_ignore_ascii_case(placeholder)),
+            "--reason {reason} is a placeholder; say why, as in --reason 'the disk of worker-2 is failing'"
+        );
         let live = &self.inputs.meant.live;
         live.try_with_client(async |client| {
 ensure!(!Box::pin(are_lifted(&client)).await,
@@ -64,7 +125,15 @@ ensure!(!Box::pin(are_lifted(&client)).await,
             let cluster = Box::pin(read_cluster(&client)).await.ok();
             let inventory = cluster.as_ref().map(|(inventory, _)| inventory);
             let object = Box::pin(self.override_object(&client, inventory)).await?;
-            let stored = Box::pin(store(&DynamicClient::new(client), &object)).await?;
+            let client = DynamicClient::new(client);
+            if *all || self.overriding.data {
+                print_diagnostic(&exposure(&object, inventory));
+                if !Box::pin(self.is_agreed(&client)).await? {
+                    print_diagnostic("no override was created");
+                    return Ok(Outcome::from_counts(1, 0));
+                }
+            }
+            let stored = Box::pin(store(&client, &object)).await?;
             let set = PolicySet::in_force([&stored]);
             let exemption =
                 set.exemptions().first().context("failed to read the stored override")?;
@@ -82,6 +151,21 @@ let own = own.context("the stored Exemption is no override")?;
             )?;
             Ok(Outcome::from_counts(usize::from(own.pending.is_some()), 0))
         })
+    }
+
+    async fn is_agreed(&self, client: &DynamicClient) -> anyhow::Result<bool> {
+        if self.overriding.yes {
+            return Ok(true);
+        }
+        if !std::io::stdin().is_terminal() {
+            // Scripts that were written for earlier releases cannot answer.
+            let policies = list_all(client, POLICY).await.unwrap_or_default();
+            if !self.edition.or_of(&policies).defaults().always_confirms_overrides {
+                return Ok(true);
+            }
+        }
+        print_diagnostic("create it? [y/N]");
+        read_agreement()
     }
 
     /// Returns the Exemption. A misspelt name would lift nothing, so it must exist if the cluster could be read.

@@ -134,8 +134,16 @@ impl Restorer<'_, '_> {
         } else {
             // Only dumps need them, so a user who may not list them can still restore with an operator.
             let cron_jobs = client.list_in(("batch", "v1", "CronJob"), namespace, "").await;
-            drafted_drill(group, &cron_jobs.unwrap_or_default(), inventory)
-                .ok_or_else(|| unsupported(database))?
+            match (
+                drafted_drill(group, cron_jobs.as_deref().unwrap_or_default(), inventory),
+                cron_jobs,
+            ) {
+                (Some(drill), _) => drill,
+                (None, Ok(_)) => bail!(unsupported(database)),
+                (None, Err(error)) => {
+                    bail!("failed to list the CronJobs that may take its dumps: {error}")
+                }
+            }
         };
         let of_operator = DatabaseOperator::of_database(group).and_then(|own| own.drill.as_ref());
         let method = match (&drill.job, of_operator) {

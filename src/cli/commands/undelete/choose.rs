@@ -64,12 +64,10 @@ impl Undeleter<'_, '_> {
             None if self.args.uid.is_some() => bail!(
                 "no deleted database {namespace}/{name} has this UID; leave out --uid to see those on record"
             ),
-            None if exists => bail!(
-                "{namespace}/{name} exists, and no earlier database of this name is on record"
-            ),
-            None => bail!(
-                "no deletion of {namespace}/{name} is on record; `firebreak backups --deleted` lists all"
-            ),
+            None if exists => bail!("{namespace}/{name} exists, and no earlier database of this name is on record"),
+            None => Box::pin(self.record_from_volumes()).await?.ok_or_else(|| {
+                anyhow!("no deletion of {namespace}/{name} is on record, and no volume has had a claim of that name; `firebreak backups --deleted` lists all")
+            }),
         }
     }
 
@@ -77,9 +75,12 @@ impl Undeleter<'_, '_> {
     async fn records(&self) -> anyhow::Result<Vec<DatabaseRecord>> {
         let (namespace, name) = &self.args.database;
         let failed = |error| anyhow!("failed to read the history: {error}");
-        let mut all = records::in_namespace(self.client, namespace, Consistency::Latest)
-            .await
-            .map_err(failed)?;
+        let mut all = match records::in_namespace(self.client, namespace, Consistency::Latest).await
+        {
+            // The CRD was deleted, with all records.
+            Err(error) if error.is_not_found() => return Ok(Vec::new()),
+            listed => listed.map_err(failed)?,
+        };
         all.retain(|record| [&record.name, &record.database].contains(&name));
         let pages = self
             .client
@@ -218,7 +219,7 @@ fn of_request(request: DeletionRecord) -> DatabaseRecord {
     }
 }
 
-fn volume_by_name(record: &DatabaseRecord, volume: &Object) -> Option<RecordedVolume> {
+pub(super) fn volume_by_name(record: &DatabaseRecord, volume: &Object) -> Option<RecordedVolume> {
     let holder = &volume.value()["spec"]["claimRef"];
     let claim = holder["name"]
         .as_str()

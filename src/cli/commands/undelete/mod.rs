@@ -1,11 +1,12 @@
 //! `firebreak undelete`: brings a deleted database back.
 //!
-//! `choose` finds its record, and `remains` what is left of it. The planner of the assessment decides which members
+//! `choose` finds its record, `unrecorded` stands in for one that is gone, and `remains` what is left of it. The planner of the assessment decides which members
 //! start, and `plan` turns that into objects. `successor` and `obstacles` say what the user has to do first. `steps` makes
 //! the writes, each of which first looks whether it has been made, and `next_steps` says what is left to do. `inspect`
 //! reads volumes to find the primary.
 
 mod choose;
+mod unrecorded;
 mod remains;
 mod plan;
 mod successor;

@@ -1,6 +1,7 @@
 //! Computes the backup injection for a database, fetching the cluster state that it needs.
 
 use std::collections::BTreeSet;
+use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -9,7 +10,9 @@ use tokio::time::{Instant, timeout_at};
 
 use super::lookup::ApiLookup;
 use super::queries::{BackupQuery, QueryContext, QueryResult, QueryResults, QuerySource};
-use crate::backup::{BackupSkip, BackupSkipReason, Injection, InjectionContext, Schema, inject};
+use crate::backup::{
+    BackupSkip, BackupSkipReason, Injection, InjectionContext, Schema, inject, kinds, may_pass,
+};
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
 use crate::chaos::{Accounts, OPERATORS};
@@ -29,6 +32,8 @@ pub struct Injector {
     source: Box<dyn QuerySource>,
     /// User name patterns of the ServiceAccounts of database operators.
     pub(crate) operators: Vec<String>,
+    /// The last answers about what rarely changes, for when the API server is slow.
+    last_known: Mutex<QueryResults>,
 }
 
 impl Injector {
@@ -45,14 +50,76 @@ impl Injector {
         let builtin = OPERATORS.iter().map(|name| named(name));
         let added = accounts.operators.iter();
         let added = added.flat_map(|pattern| [pattern.clone(), named(pattern)]);
-        Self { source, operators: builtin.chain(added).collect() }
+        Self { source, operators: builtin.chain(added).collect(), last_known: Mutex::default() }
     }
 
     /// Returns the patch and the warnings for the database in a request.
     pub async fn injection(&self, request: &Request, cache: &BackupCache) -> Injection {
         let deadline = Instant::now() + ADMISSION_TIMEOUT;
         let attempt = |results: &QueryResults| self.attempt(request, cache, results);
-        self.resolve(&mut QueryResults::new(), deadline, attempt).await
+        let mut results = QueryResults::new();
+        let mut injection = self.resolve(&mut results, deadline, attempt).await;
+        if Instant::now() < deadline {
+            return injection;
+        }
+        // Each round may ask for something new, which then fails at once.
+        for _ in 0..MAX_ROUNDS {
+            if !self.fill_from_caches(&mut results, cache) {
+                break;
+            }
+            injection = self.resolve(&mut results, deadline, attempt).await;
+        }
+        match &injection.left {
+            Some(skip)
+                if results.values().any(is_unknown)
+                    && may_pass(skip.why)
+                    && cache.unavailable_reason().is_none() =>
+            {
+                timed_out()
+            }
+            Some(_) | None => injection,
+        }
+    }
+
+    fn last_known(&self) -> MutexGuard<'_, QueryResults> {
+        self.last_known.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Replaces the results that are unknown with what is cached. Returns whether there was any.
+    fn fill_from_caches(&self, results: &mut QueryResults, cache: &BackupCache) -> bool {
+        let mut has_filled = false;
+        for (query, result) in results.iter_mut().filter(|(_, result)| is_unknown(result)) {
+            let cached = match query {
+                BackupQuery::Namespace(name) => {
+                    cache.namespace(name).map(|own| QueryResult::Objects(vec![own]))
+                }
+                BackupQuery::Plugins | BackupQuery::Schema(..) => {
+                    self.last_known().get(query).cloned()
+                }
+                BackupQuery::Secret(..) => None,
+            };
+            if let Some(cached) = cached {
+                *result = cached;
+                has_filled = true;
+            }
+        }
+        has_filled
+    }
+
+    /// Reads the schemas and the plugins ahead, so that the first database does not depend on a fast API server.
+    pub(crate) async fn read_ahead(&self) {
+        let mut queries = BTreeSet::from([BackupQuery::Plugins]);
+        for kind in kinds() {
+            let query = |version: &&str| {
+                BackupQuery::Schema(
+                    kind.group.to_owned(),
+                    (*version).to_owned(),
+                    kind.kind.to_owned(),
+                )
+            };
+            queries.extend(kind.versions.iter().map(query));
+        }
+        self.fetch(queries, Instant::now() + BACKGROUND_TIMEOUT).await;
     }
 
     /// Repeats `attempt`, running the lookups that it misses, until it misses none or `MAX_ROUNDS`
@@ -112,6 +179,11 @@ impl Injector {
                 tracing::warn!(?question, "lookup of backup dependency timed out");
                 QueryResult::Unknown
             });
+            if matches!(question, BackupQuery::Plugins | BackupQuery::Schema(..))
+                && !is_unknown(&result)
+            {
+                self.last_known().insert(question.clone(), result.clone());
+            }
             (question, result)
         });
         join_all(each).await
@@ -167,6 +239,22 @@ pub(crate) fn fetched_schema<'t>(
         Some(QueryResult::Objects(_) | QueryResult::Secret(_) | QueryResult::Unknown) | None => {
             None
         }
+    }
+}
+
+fn is_unknown(result: &QueryResult) -> bool {
+    matches!(result, QueryResult::Unknown)
+}
+
+/// Returns the result for when the API server was too slow.
+fn timed_out() -> Injection {
+    let cause = "a lookup in the API server timed out; no backups are added";
+    Injection {
+        warnings: vec![format!(
+            "{cause}; to add them, run the commands that this prints: firebreak plan --backup --context"
+        )],
+        left: Some(BackupSkip { why: BackupSkipReason::Unknown, message: cause.to_owned() }),
+        ..Injection::default()
     }
 }
 

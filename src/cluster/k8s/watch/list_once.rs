@@ -42,7 +42,7 @@ pub async fn read<T: Default>(
     wanted: impl Fn(&ServedKind) -> bool,
     put: impl Fn(&mut T, Object),
 ) -> anyhow::Result<Vec<ListedKind<T>>> {
-    read_with_profiles(&retrying_client(client.clone()), &[], wanted, put).await
+    read_with_profiles(&retrying_client(client.clone(), || ()), &[], wanted, put).await
 }
 
 /// Like [`read`], and also lists the custom resources of profiles that are not in the cluster.

@@ -21,6 +21,7 @@ use crate::api::policy::{GROUP, VERSION};
 use crate::base::object::Object;
 use crate::cluster::k8s::changes::Changes;
 use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
+use crate::cluster::k8s::request_timeout;
 use crate::cluster::k8s::stored_runs::resource_version;
 
 /// Delay before a list when the watch has failed. Without a watch, this is the polling interval.
@@ -155,7 +156,7 @@ impl Mirror {
     /// Lists the objects, for a decision that must not depend on a watch that may be silent.
     pub(crate) async fn refresh(&self) -> Result<Objects, String> {
         let revision = self.state().revision;
-        let (objects, _) = self.list(REQUEST_TIMEOUT).await?;
+        let (objects, _) = self.list(request_timeout::or(REQUEST_TIMEOUT)).await?;
         // A watch that delivered something in the meantime works, and may be ahead of the list.
         if self.state().revision == revision {
             self.replace(&objects);

@@ -13,8 +13,8 @@ use tokio::time::timeout;
 
 use super::decode::{self, DecodeError, Status};
 use super::served::ServedKind;
-use crate::base::calendar::format_duration;
 use crate::base::object::Object;
+use crate::cluster::k8s::request_timeout::{self, describe_timeout};
 
 /// Timeout for the response headers of a watch.
 const OPEN_TIMEOUT: Duration = Duration::from_secs(30);
@@ -54,7 +54,7 @@ impl fmt::Display for WatchError {
             Self::Rejected(Status { code, message, .. }) => write!(f, "{code}: {message}"),
             Self::Expired => f.write_str("resourceVersion has expired"),
             Self::Transport(reason) | Self::Decode(reason) => f.write_str(reason),
-            Self::Timeout(time) => write!(f, "timed out after {}", format_duration(*time)),
+            Self::Timeout(time) => f.write_str(&describe_timeout(*time)),
         }
     }
 }
@@ -108,7 +108,8 @@ async fn get_body(client: &Client, path: &str, accept: &str) -> Result<Vec<u8>, 
         let body = body.map_err(|error| transport_error(&error))?;
         Ok(body.to_bytes().to_vec())
     };
-    timeout(RESPONSE_TIMEOUT, reading).await.unwrap_or(Err(WatchError::Timeout(RESPONSE_TIMEOUT)))
+    let limit = request_timeout::or(RESPONSE_TIMEOUT);
+    timeout(limit, reading).await.unwrap_or(Err(WatchError::Timeout(limit)))
 }
 
 /// Starting point of a watch.

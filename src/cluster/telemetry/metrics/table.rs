@@ -141,6 +141,9 @@ families! {
     /// Ledger write conflicts.
     Conflicts => "firebreak_reservation_conflicts_total", MetricKind::Counter, [],
         "Number of ledger writes that were retried because of a conflicting write.";
+    /// Reservations that failed.
+    ReservationFailures => "firebreak_reservation_failures_total", MetricKind::Counter, [],
+        "Number of admission requests whose ledger could not be read or written in time.";
     /// Uses of Exemptions.
     Exempted => "firebreak_exemption_uses_total", MetricKind::Counter, ["exemption"],
         "Number of requests that this replica admitted because of an Exemption.";

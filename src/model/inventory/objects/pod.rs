@@ -54,7 +54,7 @@ pub struct PodFacts {
     /// Whether it is Ready and not terminating.
     pub(crate) serves: bool,
     /// Whether it is being deleted.
-    pub(in crate::model::inventory) terminating: bool,
+    pub(crate) terminating: bool,
     template: Arc<SharedPodSpec>,
 }
 

@@ -22,7 +22,8 @@ pub(super) struct DeletionPages(Mirror);
 impl DeletionPages {
     pub(super) fn new(notifier: &Notifier) -> Self {
         let now = (notifier.now)();
-        let selector = selector_after(now.checked_sub(MAX_AGE * 2).unwrap_or(now));
+        let selector =
+            selector_after::<DeletionRecord>(now.checked_sub(MAX_AGE * 2).unwrap_or(now));
         Self(
             Mirror::new(notifier.client.clone(), HISTORY_PAGE, "historypages")
                 .with_selector(selector),

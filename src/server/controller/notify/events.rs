@@ -279,10 +279,16 @@ impl Route {
     }
 }
 
-fn selects(Route { spec: route, events }: &Route, it: &Notification) -> bool {
+pub(super) fn selects(Route { spec: route, events }: &Route, it: &Notification) -> bool {
     let is_everywhere = route.namespaces.is_empty() || it.namespaces.is_empty();
     (events.is_empty()
-        && matches!(it.event, Event::Standard(_) | Event::DatabaseDeleted | Event::OverrideCreated)
+        && matches!(
+            it.event,
+            Event::Standard(_)
+                | Event::DatabaseDeleted
+                | Event::OverrideCreated
+                | Event::GuardRemoved
+        )
         || events.contains(&it.event))
         && (route.outcomes.is_empty() || it.outcome.iter().all(|it| route.outcomes.contains(it)))
         && (is_everywhere || it.namespaces.iter().any(|it| route.namespaces.contains(it)))

@@ -3,6 +3,8 @@
 //! waits for it.
 
 mod events;
+mod delivery;
+mod removed_guards;
 mod runs;
 mod request;
 mod outbox;
@@ -13,32 +15,28 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
-use k8s_openapi::api::core::v1::Secret;
-use kube::{Api, Client};
+use kube::Client;
 use serde_json::json;
-use tokio::time::{Instant, timeout};
+use tokio::time::Instant;
 
 use super::leader::{LeaderTask, task};
 use super::passes::{Pace, Passes};
 use super::queue::Requeue;
 use super::run::RunCaches;
+use crate::api::notification::NotificationEvent;
 use crate::api::notification::TEST_ANNOTATION;
-use crate::api::notification::is_secret_key;
 use crate::api::notification::outbox::{Notification, Outbox};
-use crate::api::notification::{NotificationEvent, NotificationRouteSpec, SecretKeySpec};
 use crate::base::object::Object;
 use crate::cluster::k8s::Clock;
-use crate::cluster::k8s::dynamic::{ApiError, DynamicClient, with_timeout};
-use crate::cluster::k8s::proxy;
+use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
 use crate::cluster::k8s::stored_runs::{self, created};
 use crate::cluster::k8s::view::ViewSource;
 use crate::cluster::k8s::watch::Mirror;
 use crate::cluster::telemetry::metrics::{Family, Sample, metrics};
-use crate::cluster::tls::http_client::fetch_via;
 use deletions::DeletionPages;
+pub(crate) use delivery::Courier;
 pub(crate) use events::Announcements;
 use events::{Route, Sources};
-use request::DeliveryError;
 use risks::RiskMonitor;
 
 pub(crate) const ROUTE: &str = "NotificationRoute";
@@ -48,7 +46,6 @@ pub(crate) const DEFAULT_SECRET: &str = "firebreak-notifications";
 /// Time between passes. A pass sends one request per route, which is Slack's rate limit. It reads
 /// only caches unless there is something to send.
 const PASS_INTERVAL: Duration = Duration::from_secs(1);
-const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// Time that a new leader's supervisor gets to report the breaches that still hold.
 const WARM_UP: Duration = Duration::from_mins(2);
 /// Maximum time between passes in which nothing has changed, for events that time alone causes.
@@ -59,8 +56,7 @@ pub(crate) struct Notifier {
     pub(crate) views: Arc<dyn ViewSource>,
     pub(crate) caches: Arc<RunCaches>,
     pub(crate) announcements: Arc<Announcements>,
-    /// Namespace of the Secrets.
-    pub(crate) namespace: String,
+    pub(crate) courier: Courier,
     pub(crate) now: Clock,
 }
 
@@ -177,7 +173,7 @@ impl Notifier {
         let Some(notification) = next else {
             return Ok(());
         };
-        let result = self.deliver(&parsed.spec, &notification).await;
+        let result = self.courier.deliver(&parsed.spec, &notification).await;
         if let Err(error) = &result {
             tracing::warn!(
                 route = route.reference().name,
@@ -201,50 +197,6 @@ impl Notifier {
             },
             other => other.map(drop),
         }
-    }
-
-    async fn deliver(
-        &self,
-        route: &NotificationRouteSpec,
-        notification: &Notification,
-    ) -> Result<(), DeliveryError> {
-        let optional = async |it: &Option<SecretKeySpec>| match it {
-            Some(it) => self.secret(it).await.map(Some),
-            None => Ok(None),
-        };
-        let url = self.secret(&route.url).await?;
-        let key = optional(&route.signing_key).await?;
-        let ca = optional(&route.ca).await?;
-        let (request, body) =
-            request::build(route, notification, &url, key.as_deref(), (self.now)())?;
-        // Proxies usually tunnel only TLS, and a receiver without it is usually in the cluster.
-        let proxy = match request.uri_ref() {
-            Some(url) if url.scheme_str() == Some("https") => proxy::from_env(url),
-            Some(_) | None => Ok(None),
-        };
-        let proxy = proxy.map_err(|error| error.to_string())?;
-        let sent = fetch_via(proxy.as_ref(), request, body.into_bytes(), ca.as_deref());
-        let response = timeout(REQUEST_TIMEOUT, Box::pin(sent)).await;
-        let response = response
-            .map_err(|_| format!("the receiver did not respond within {REQUEST_TIMEOUT:?}"))?;
-        let path = if proxy.is_some() { " through HTTPS_PROXY" } else { "" };
-        let response =
-            response.map_err(|error| format!("failed to reach the receiver{path}: {error}"))?;
-        request::check(&response, (self.now)())
-    }
-
-    async fn secret(&self, it: &SecretKeySpec) -> Result<String, String> {
-        if !is_secret_key(&it.key) {
-            return Err("a `key` of the route cannot be a key of a Secret".to_owned());
-        }
-        let name = it.secret.as_deref().unwrap_or(DEFAULT_SECRET);
-        let full_name = format!("Secret {}/{name}", self.namespace);
-        let api = Api::<Secret>::namespaced(self.client.clone(), &self.namespace);
-        let secret = with_timeout(api.get(name)).await;
-        let secret = secret.map_err(|error| format!("failed to get {full_name}: {error}"))?;
-        let value = secret.data.unwrap_or_default().remove(&it.key);
-        let value = value.ok_or_else(|| format!("{full_name} has no key {:?}", it.key))?;
-        Ok(String::from_utf8_lossy(&value.0).into_owned())
     }
 }
 

@@ -75,6 +75,7 @@ fn names(event: Event) -> (&'static str, &'static str) {
         Event::RiskFound => return ("Risk found", "risk.found"),
         Event::DatabaseDeleted => return ("Database deleted", "database.deleted"),
         Event::OverrideCreated => return ("Override created", "override.created"),
+        Event::GuardRemoved => return ("Guard removed", "guard.removed"),
         Event::Standard(event) => event,
     };
     match event {

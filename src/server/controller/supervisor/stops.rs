@@ -93,7 +93,7 @@ impl Supervisor {
     /// Enforces all stops once. Returns whether nothing is left to wait for.
     async fn enforce(&self, stops: &[Arc<Object>], runs: &[Arc<StoredRun>]) -> bool {
         // A stop should not wait for the next pass because the API server throttled a list.
-        let client = DynamicClient::new(retrying_client(self.client.client()));
+        let client = DynamicClient::new(retrying_client(self.client.client(), || ()));
         let listing = Box::pin(chaos::list(&client)).await;
         let view = self.views.view((self.now)());
         let mut is_settled = true;

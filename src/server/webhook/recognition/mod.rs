@@ -14,6 +14,7 @@ use jiff::Timestamp;
 use kube::Client;
 use tokio::time::Instant;
 
+use super::deadline::end_of;
 use super::denials::Denials;
 use crate::admit::view::View;
 use crate::base::request::{Request, User};
@@ -112,7 +113,7 @@ impl ControllerRecognizer {
 
     async fn recognize(&self, user: &User, checks: &[Check]) -> Result<Recognition, String> {
         let permissions = checks.iter().flat_map(Check::permissions).collect();
-        let deadline = Instant::now() + REVIEW_TIMEOUT;
+        let deadline = end_of(REVIEW_TIMEOUT);
         let decisions = self.authorizer.decide(user, permissions, deadline).await;
         let recognition = controller::recognize(checks, |it| decisions.get(it)?.clone().ok());
         recognition.ok_or_else(|| decisions.into_values().find_map(Result::err).unwrap_or_default())

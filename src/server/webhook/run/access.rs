@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use tokio::time::Instant;
-
 use crate::admit::access::Requirement;
 use crate::base::request::Request;
 use crate::chaos::Permission;
 use crate::guard::judge::{self, Verdict};
 use crate::guard::policy::ReasonCode;
+use crate::server::webhook::deadline::end_of;
 use crate::server::webhook::recognition::Authorizer;
 
 const REVIEW_TIMEOUT: Duration = Duration::from_secs(2);
@@ -21,8 +20,7 @@ pub(crate) async fn access_denial(
     authorizer: &Authorizer,
 ) -> Option<Verdict> {
     let permissions = requirements.iter().flat_map(|required| &required.any_of).collect();
-    let decisions =
-        authorizer.decide(&request.user, permissions, Instant::now() + REVIEW_TIMEOUT).await;
+    let decisions = authorizer.decide(&request.user, permissions, end_of(REVIEW_TIMEOUT)).await;
     let is_granted = |permission| decisions.get(permission) == Some(&Ok(true));
     let mut all_unmet =
         requirements.iter().filter(|required| !required.any_of.iter().any(is_granted));

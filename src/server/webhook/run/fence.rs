@@ -9,12 +9,14 @@ use crate::api::experiment::status::RunPhase;
 use crate::api::policy::{GROUP, VERSION};
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
+use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::stored_runs::{RUN_KIND, StoredRun, chaos_object_ref, firebreak_ref};
 use crate::guard::judge::{self, Verdict};
 use crate::guard::policy::ReasonCode;
 use crate::run::pin;
 use crate::run::pin::{FENCE_ANNOTATION, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
+use crate::server::webhook::deadline::within;
 
 /// Field path of the label that names the run of an object.
 const LABELS_FIELD: &str = "metadata.labels";
@@ -64,7 +66,10 @@ impl Fence {
         }
         let object = claiming_object(request)?;
         let result = if is_firebreak {
-            Box::pin(self.check(object)).await
+            let checked = within(REQUEST_TIMEOUT, Box::pin(self.check(object))).await;
+            checked.unwrap_or_else(|_| {
+                FenceResult::Denied("failed to read its run in time".to_owned())
+            })
         } else {
             FenceResult::Denied(format!(
                 "objects of a run can be created only by {}",
@@ -94,7 +99,10 @@ impl Fence {
             return Some(Verdict::passed(request, reason));
         }
         let kind = kind_ref(GROUP, VERSION, RUN_KIND, "");
-        let runs = self.client.list(&kind, "", Consistency::Latest).await.ok()?;
+        let runs = within(REQUEST_TIMEOUT, self.client.list(&kind, "", Consistency::Latest))
+            .await
+            .ok()?
+            .ok()?;
         runs.into_iter()
             .filter_map(|run| StoredRun::read(run).ok())
             .filter(|run| run.status.phase == RunPhase::Injecting)

@@ -106,7 +106,7 @@ fn apply_starter_policy(cluster: &TestCluster) {
 }
 
 fn doctor(cluster: &TestCluster) -> String {
-    run_shell(cluster, "firebreak doctor").unwrap_or_else(|output| output)
+    run_shell(cluster, "firebreak doctor --verbose").unwrap_or_else(|output| output)
 }
 
 fn check_later_database(cluster: &TestCluster) {

@@ -788,6 +788,24 @@ tests:
               summary: 'A deletion was admitted without a verdict'
               description: 'The API server failed to call delete.resource.firebreak.dev, so a database may have been deleted without a record.'
               runbook_url: 'docs/runbook/FirebreakDeletionNotJudged.md'
+  - name: ReservationsFailing fires for failures that go on, and not for a single one
+    interval: 1m
+    input_series:
+      - series: 'firebreak_reservation_failures_total'
+        values: '0 1x30 2+12x30'
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: FirebreakReservationsFailing
+        exp_alerts: []
+      - eval_time: 50m
+        alertname: FirebreakReservationsFailing
+        exp_alerts:
+          - exp_labels:
+              severity: 'warning'
+            exp_annotations:
+              summary: 'firebreak cannot write its ledgers'
+              description: 'Chaos is denied, and so is the removal of a healthy member of a replicated database. Drains wait.'
+              runbook_url: 'docs/runbook/FirebreakReservationsFailing.md'
   - name: CertificateExpiring fires six days before expiry
     interval: 1m
     input_series:

@@ -233,7 +233,8 @@ async fn unresponsive_api_server_does_not_block_database() {
     api.set_unresponsive(true);
     let started = tokio::time::Instant::now();
     let response = create_database(&webhook).await;
-    assert!(warning(&response).contains("is unknown"), "{response}");
+    assert!(warning(&response).contains("timed out"), "{response}");
+    assert!(warning(&response).contains("firebreak plan --backup"), "{response}");
     assert!(started.elapsed().as_millis() <= 2100, "{:?}", started.elapsed());
     api.set_unresponsive(false);
     patch(&create_database(&webhook).await);
@@ -338,4 +339,16 @@ async fn invalid_backup_defaults_are_denied() {
     let unlisted = Arc::new(BackupCache::unknown("not listed yet"));
     let response = validate(&unlisted, &defaults("other")).await;
     assert_eq!(response["allowed"], true, "{response}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn slow_api_server_leaves_the_cached_namespace_and_the_last_schema() {
+    let api = api();
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
+    let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default"), namespace]));
+    let prompt = patch(&create_database(&webhook).await);
+    api.set_unresponsive(true);
+    let slow = patch(&create_database(&webhook).await);
+    assert_eq!(json!(slow)[0]["path"], json!(prompt)[0]["path"]);
+    assert!(json!(slow).to_string().contains("percona-backups"));
 }

@@ -5,6 +5,7 @@ pub(crate) mod commits;
 mod confirmations;
 mod gate;
 mod operators;
+mod own_removal;
 mod policies;
 mod requests;
 mod snapshots;

@@ -1,0 +1,108 @@
+//! Finds the guards that were enforced, and no longer are. The history shows that, and so do kept volumes.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+
+use super::observation::Observation;
+use super::report::{Check, Finding, Status};
+use crate::api::history::intervention::{Area, EndedGuard, Intervention};
+use crate::base::calendar::format_duration;
+use crate::cli::terminal::columns::short_list;
+use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
+use crate::cluster::k8s::record_pages::{records_of, selector_after};
+use crate::cluster::k8s::stored_runs::firebreak_ref;
+use crate::guard::policy::PolicySet;
+use crate::model::assessment::age_of;
+use crate::model::inventory::{Group, Inventory, Keeping};
+use crate::run::history::HISTORY_PAGE;
+
+/// Time after which a guard that was removed counts as given up.
+const PERIOD: Duration = Duration::from_hours(7 * 24);
+
+const DRAFT: &str =
+    "`firebreak init policy --context` drafts a new one, which needs `enforcement: Deny`";
+
+pub(super) async fn recent_interventions(
+    client: &DynamicClient,
+    now: Timestamp,
+) -> Result<Vec<Intervention>, String> {
+    let day_before = now.checked_sub(PERIOD + Duration::from_hours(24)).unwrap_or(now);
+    let selector = selector_after::<Intervention>(day_before);
+    let pages = match client
+        .list(&firebreak_ref(HISTORY_PAGE, "", ""), &selector, Consistency::Cached)
+        .await
+    {
+        Err(error) if error.is_not_found() => Vec::new(),
+        listed => listed.map_err(|error| error.to_string())?,
+    };
+    let mut all: Vec<Intervention> = Vec::new();
+    for page in pages {
+        all.extend(records_of(page.value()).map_err(|error| error.to_string())?);
+    }
+    all.retain(|record| age_of(record.time.0, now) < Some(PERIOD));
+    Ok(all)
+}
+
+pub(super) fn check(
+    observed: &Observation,
+    inventory: &Inventory,
+    policies: &PolicySet,
+) -> Vec<Finding> {
+    if observed.list_errors().next().is_some() {
+        return Vec::new();
+    }
+    let interventions = match &observed.interventions {
+        Ok(interventions) => interventions.as_slice(),
+        Err(error) => {
+            let message =
+                "the history could not be read, so it is unknown whether a guard was removed";
+            return vec![Check::Guards.finding(Status::Note, message).details([error.clone()])];
+        }
+    };
+    let is_open = |area: Area, group: &Group| {
+        !policies.policies().iter().any(|policy| policy.enforces(area, group, inventory))
+    };
+    let still_open = |guard: &EndedGuard| {
+        let groups =
+            inventory.groups().map(|(_, group)| group).filter(|group| group.database.is_some());
+        let open = groups
+            .filter(|group| is_open(guard.area, group))
+            .map(|group| format!("{}/{}", group.namespace, group.name));
+        let names = short_list(open.filter(|name| guard.databases.contains(name)));
+        (!names.is_empty()).then(|| format!("{}: {names}", guard.area.name()))
+    };
+    let mut findings = Vec::new();
+    for Intervention { time, user, object, ended_guards, .. } in interventions {
+        let open: Vec<String> = ended_guards.iter().filter_map(still_open).collect();
+        if !open.is_empty() {
+            let message = format!(
+                "these are no longer guarded, since {user} changed or deleted {object} at {:.0}",
+                time.0
+            );
+            findings.push(Check::Guards.finding(Status::Problem, message).details(open).fix(format!(
+                "apply {object} again as it was, or else {DRAFT}; if the change was meant, this ends {} after it",
+                format_duration(PERIOD)
+            )));
+        }
+    }
+    if findings.is_empty() {
+        findings.extend(by_kept_volumes(inventory, policies));
+    }
+    findings
+}
+
+/// Only a policy that guards data has volumes kept.
+fn by_kept_volumes(inventory: &Inventory, policies: &PolicySet) -> Option<Finding> {
+    let lost = inventory.groups().filter(|(id, group)| {
+        let mut volumes = inventory.data(*id).into_iter().flat_map(|data| &data.volumes);
+        volumes.any(|volume| volume.keeping == Keeping::Kept)
+            && policies.deletion_rules(group, inventory).next().is_none()
+    });
+    let names = Some(short_list(lost.map(|(_, group)| group.to_string())))
+        .filter(|names| !names.is_empty())?;
+    let message = format!("a policy has guarded the data of {names}, and none does now");
+    Some(Check::Guards.finding(Status::Problem, message).fix(format!(
+        "apply that policy again, or else {DRAFT}; if it was meant to go, run what `firebreak backups --volumes -o wide` prints"
+    )))
+}

@@ -1,0 +1,86 @@
+//! What a replica does about the removal of a member when it cannot rely on the ledger.
+
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::time::Duration;
+
+use tokio::time::Instant;
+
+use super::reservations::JudgedRequest;
+use crate::admit::view::View;
+use crate::guard::judge::{Decision, Verdict, deny_under_policies};
+use crate::guard::ledger::{Ledger, Reservation};
+use crate::guard::policy::{ReasonCode, override_command};
+use crate::model::inventory::{CLAIM, Inventory, PodId};
+
+/// The removals that this replica has just admitted.
+#[derive(Default)]
+pub(super) struct AdmittedRemovals(Mutex<Vec<Admitted>>);
+
+struct Admitted {
+    ledger: String,
+    reservation: Reservation,
+    until: Instant,
+}
+
+impl AdmittedRemovals {
+    fn current(&self) -> MutexGuard<'_, Vec<Admitted>> {
+        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let now = Instant::now();
+        all.retain(|admitted| admitted.until > now);
+        all
+    }
+
+    pub(super) fn add(&self, ledger: &str, reservation: &Reservation, period: Duration) {
+        let (ledger, reservation) = (ledger.to_owned(), reservation.clone());
+        self.current().push(Admitted { ledger, reservation, until: Instant::now() + period });
+    }
+
+    /// Returns those that belong into a ledger.
+    pub(super) fn of(&self, ledger: &str) -> Ledger {
+        let all = self.current();
+        let own = all.iter().filter(|admitted| admitted.ledger == ledger);
+        Ledger {
+            reservations: own.map(|admitted| admitted.reservation.clone()).collect(),
+            ..Ledger::default()
+        }
+    }
+}
+
+/// Asks for a retry of a removal that could not be reserved, if its verdict depends on the other members. Another
+/// replica may be admitting their removal at this moment.
+pub(super) fn denial_without_reservation(
+    judged: JudgedRequest<'_>,
+    removal: &Reservation,
+    cause: &str,
+) -> Option<Verdict> {
+    let JudgedRequest { view, request, now, .. } = judged;
+    let member = removal.removed_member(&view.inventory)?;
+    let pod = view.inventory.pod(member);
+    let has_fault =
+        view.inventory.active().iter().any(|active| active.lives_in(member, &view.inventory));
+    if !pod.healthy || has_fault {
+        return None;
+    }
+    let group = view.inventory.group(pod.group);
+    let others: Vec<PodId> =
+        group.members.iter().copied().filter(|other| *other != member).collect();
+    let mut inventory = Inventory::clone(&view.inventory);
+    inventory.mark_unhealthy(&others);
+    // An override, a policy in Audit mode and a lone member give the same answer with or without the others.
+    let alone = View { inventory: Arc::new(inventory), policies: Arc::clone(&view.policies) };
+    if alone.admit(request, now).decision != Decision::Deny {
+        return None;
+    }
+    let message = format!(
+        "another member of {group} may be going at the same time, because firebreak {cause}"
+    );
+    let mut denial =
+        deny_under_policies(&view.policies, request, ReasonCode::ReservationFailed, &message);
+    for violation in &mut denial.violations {
+        violation.remedy = format!(
+            "retry; if that does not end, on-call or an administrator can run this, and then remove one member at a time\n  {}",
+            override_command(group, request.target.kind == CLAIM)
+        );
+    }
+    Some(denial)
+}
