@@ -4993,8 +4993,8 @@ spec:
                 type: object
               checks:
                 description: >-
-                  Results of the pre-flight checks, and `Availability` if no probe watched the
-                  fault.
+                  Results of the pre-flight checks, and `Availability` with what the probes
+                  measured during the fault.
                 items:
                   description: Result of one pre-flight check.
                   properties:
@@ -6565,20 +6565,44 @@ spec:
                 minimum: 0.0
                 type: integer
               interventions:
-                description: The overrides that were created, and the chaos objects that were asked to stop.
+                description: >-
+                  The overrides that were created, the chaos objects that were asked to stop, and
+                  the guards that were removed.
                 items:
-                  description: One override or stop.
+                  description: One override, stop or removal of a guard.
                   properties:
                     effect:
-                      description: What the override admits, or what stopped the chaos.
+                      description: What the override admits, what stopped the chaos, or what is no longer guarded.
                       type: string
+                    ended_guards:
+                      description: The guards that it has ended.
+                      items:
+                        description: A guard that a request has ended for some databases.
+                        properties:
+                          area:
+                            description: What it guarded against.
+                            enum:
+                            - Chaos
+                            - Maintenance
+                            - Data
+                            type: string
+                          databases:
+                            description: The first of those databases, each as `NAMESPACE/NAME`.
+                            items:
+                              type: string
+                            type: array
+                        required:
+                        - area
+                        - databases
+                        type: object
+                      type: array
                     namespaces:
                       description: Namespaces that it concerns. Empty for all.
                       items:
                         type: string
                       type: array
                     object:
-                      description: Kind and name of the override or the chaos object.
+                      description: Kind and name of the override, the chaos object, or what held the guard.
                       type: string
                     reason:
                       description: The reason that was given.
@@ -6794,6 +6818,7 @@ spec:
                   - RiskFound
                   - DatabaseDeleted
                   - OverrideCreated
+                  - GuardRemoved
                   type: string
                 maxItems: 16
                 type: array
@@ -6930,6 +6955,7 @@ spec:
                       - RiskFound
                       - DatabaseDeleted
                       - OverrideCreated
+                      - GuardRemoved
                       type: string
                     id:
                       description: Identifier, which is the same for every attempt.
@@ -9429,7 +9455,7 @@ spec:
               conditions:
                 description: |-
                   Conditions of the experiment. `Ready` means that it is valid and that its ticks start runs.
-                  `AvailabilityNotMeasured` means that no probe watched the fault of its last run.
+                  `AvailabilityNotMeasured` is true if no probe watched the fault of its last run, and otherwise has its availability.
                 items:
                   description: One aspect of the current state of a resource.
                   properties:

@@ -385,20 +385,44 @@ spec:
                 minimum: 0.0
                 type: integer
               interventions:
-                description: The overrides that were created, and the chaos objects that were asked to stop.
+                description: >-
+                  The overrides that were created, the chaos objects that were asked to stop, and
+                  the guards that were removed.
                 items:
-                  description: One override or stop.
+                  description: One override, stop or removal of a guard.
                   properties:
                     effect:
-                      description: What the override admits, or what stopped the chaos.
+                      description: What the override admits, what stopped the chaos, or what is no longer guarded.
                       type: string
+                    ended_guards:
+                      description: The guards that it has ended.
+                      items:
+                        description: A guard that a request has ended for some databases.
+                        properties:
+                          area:
+                            description: What it guarded against.
+                            enum:
+                            - Chaos
+                            - Maintenance
+                            - Data
+                            type: string
+                          databases:
+                            description: The first of those databases, each as `NAMESPACE/NAME`.
+                            items:
+                              type: string
+                            type: array
+                        required:
+                        - area
+                        - databases
+                        type: object
+                      type: array
                     namespaces:
                       description: Namespaces that it concerns. Empty for all.
                       items:
                         type: string
                       type: array
                     object:
-                      description: Kind and name of the override or the chaos object.
+                      description: Kind and name of the override, the chaos object, or what held the guard.
                       type: string
                     reason:
                       description: The reason that was given.

@@ -102,7 +102,9 @@ class Cluster:
         options = ["--context", "--edition=2027"] if edition else ["--context"]
         draft = self.firebreak("init", "policy", *options).stdout.replace("enforcement: Audit", "enforcement: Deny")
         until("the policies to be admitted", lambda: self.kubectl("apply", "--filename=-", stdin=draft))
-        until("the guards to deny a dry run", lambda: self.firebreak("doctor", "-v").stdout.count("denied a dry run") == 3)
+        until(
+            "the guards to deny a dry run", lambda: self.firebreak("doctor", "-v").stdout.count("denied a dry run") == 3
+        )
         try:
             yield
         finally:

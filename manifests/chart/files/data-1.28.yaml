@@ -494,6 +494,15 @@ webhooks:
     - objectstores
     scope: "*"
   - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - blastradiuspolicies
+    scope: "*"
+  - apiGroups:
     - k8s.mariadb.com
     apiVersions:
     - "*"

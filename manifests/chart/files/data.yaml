@@ -506,6 +506,15 @@ webhooks:
     - objectstores
     scope: "*"
   - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - blastradiuspolicies
+    scope: "*"
+  - apiGroups:
     - k8s.mariadb.com
     apiVersions:
     - "*"

@@ -12,6 +12,7 @@ pub(crate) struct Interventions(pub(crate) Vec<Intervention>);
 
 /// One override, stop or removal of a guard.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct Intervention {
     /// Time at which the request was admitted.
     pub(crate) time: Rfc3339Time,

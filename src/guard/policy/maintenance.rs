@@ -160,14 +160,16 @@ impl<'a> Maintenance<'a> {
         Some(self.violation(context, code, message))
     }
 
-    /// Whether a deletion is admitted if no retry could change its verdict. As maintenance it gets the answer of an
+    /// Whether a deletion is admitted if no retry could change its verdict. That of a lone member gets the answer of its
     /// eviction, which `is_held` by a policy or not. It is also admitted if it ends a fault, or if nothing shows that it does harm.
     pub(super) fn is_waived_when_stuck(self, violations: &[Violation], is_held: bool) -> bool {
         let mut denials = violations.iter().filter(|found| found.enforcement == Enforcement::Deny);
         let may_be_harmless =
             self.database.removal_hazard(self.members) == Some(RemovalHazard::UnknownPrimary);
+        let is_lone = self.database.group.size == 1;
         self.is_repair()
-            || (!is_held || may_be_harmless) && denials.all(|denial| denial.limit == LIMIT)
+            || (is_lone && !is_held || may_be_harmless)
+                && denials.all(|denial| denial.limit == LIMIT)
     }
 
     /// Returns the warning for an admitted removal while the log is not archived.

@@ -71,6 +71,8 @@ pub(crate) struct Outage {
     pub(crate) is_bare: bool,
     /// Whether it is a proxy, without which the clients of a database cannot connect.
     pub(crate) is_proxy: bool,
+    /// Whether it is a database whose downtime has not been accepted as a risk.
+    pub(crate) is_unaccepted: bool,
 }
 
 impl DrainCheck {
@@ -194,7 +196,7 @@ impl<'i> Drains<'i> {
             database.and_then(Assessment::switchover_warning),
         ];
         check.notes.extend(notes.iter().flatten().map(|note| format!("{}: {note}", subject.group)));
-        if !self.check_outage(subject, pods, moves, check) {
+        if !self.check_outage(subject, pods, moves, purpose, check) {
             return;
         }
         let primary = subject.primaries().iter().find(|primary| pods.contains(primary));
@@ -264,7 +266,13 @@ impl<'i> Drains<'i> {
             let extent =
                 "is deleted for good, because it has no controller; the drain needs --force"
                     .to_owned();
-            return Some(Outage { group: id, extent, is_bare: true, is_proxy: false });
+            return Some(Outage {
+                group: id,
+                extent,
+                is_bare: true,
+                is_proxy: false,
+                is_unaccepted: false,
+            });
         }
         let takes_all = super::healthy(&group.members, inventory).len() == pods.len();
         (takes_all && !is_instance_manager(first) && !self.budgets.keeps_one_of(pods)).then(|| {
@@ -273,7 +281,7 @@ impl<'i> Drains<'i> {
             } else {
                 self.extent(pods, moves)
             };
-            Outage { group: id, extent, is_bare: false, is_proxy: false }
+            Outage { group: id, extent, is_bare: false, is_proxy: false, is_unaccepted: false }
         })
     }
 

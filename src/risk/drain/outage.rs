@@ -1,6 +1,6 @@
 //! Says whether a drain takes a database down. The answer is the one that its evictions get.
 
-use super::{DrainCheck, Drains, Outage};
+use super::{DrainCheck, Drains, Outage, Purpose};
 use crate::model::assessment::{self, Assessment};
 use crate::model::inventory::{ACCEPT_RISK, PodId, Quorum};
 use crate::risk::loss::Harm;
@@ -53,14 +53,19 @@ impl Drains<'_> {
         subject: &Subject<'_>,
         evicted: &[PodId],
         moves: &Moves,
+        purpose: Purpose,
         check: &mut DrainCheck,
     ) -> bool {
         let Some(Downtime { harm, description }) = self.downtime(subject, evicted) else {
             return true;
         };
-        // No order of drains can avoid it, and its eviction gets only a warning.
-        let is_unavoidable = !self.forbids_downtime && evicted.len() == 1;
-        if subject.is_degraded() || !is_unavoidable && !self.is_accepted(subject, harm) {
+        let loses_data = evicted.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty());
+        // No order of drains spares a lone database, and the removal of its pod gets only a warning.
+        let is_lone = subject.group.size == 1 && !loses_data;
+        let is_unavoidable =
+            (purpose == Purpose::Gate || is_lone) && !self.forbids_downtime && evicted.len() == 1;
+        let is_accepted = self.is_accepted(subject, harm);
+        if subject.is_degraded() || !is_unavoidable && !is_accepted {
             let way_out = if subject.is_degraded() {
                 "repair its other members first".to_owned()
             } else if evicted.len() > 1 {
@@ -76,10 +81,19 @@ impl Drains<'_> {
             return false;
         }
         let mut extent = self.extent(evicted, moves);
-        if evicted.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty()) {
+        if loses_data {
             extent += "; it has no PersistentVolumeClaim, so its data may be LOST";
         }
-        check.outages.push(Outage { group: subject.id, extent, is_bare: false, is_proxy: false });
+        if purpose != Purpose::Gate && !is_accepted {
+            check.notes.push(format!("{}: {description}", subject.group));
+        }
+        check.outages.push(Outage {
+            group: subject.id,
+            extent,
+            is_bare: false,
+            is_proxy: false,
+            is_unaccepted: !is_accepted,
+        });
         true
     }
 }

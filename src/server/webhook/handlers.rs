@@ -1,5 +1,6 @@
 //! HTTP handlers of the validating webhook.
 
+use std::pin::pin;
 use std::sync::Arc;
 
 use axum::Router;
@@ -335,7 +336,7 @@ async fn validate(
         Ok((uid, request)) => {
             let started = Instant::now();
             let lookups = lookups.as_ref().map(|it| &*it.0);
-            let judging = webhook.verdict(&request, lookups, deadline);
+            let judging = pin!(webhook.verdict(&request, lookups, deadline));
             let (verdict, inputs) = deadline::scope(deadline, judging).await;
             let elapsed = started.elapsed();
             logging::log_verdict(&uid, &request, &verdict, elapsed);

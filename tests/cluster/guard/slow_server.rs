@@ -46,18 +46,8 @@ pub(crate) mod long {
             let failed_open = calls_that_failed_open(cluster);
             for delay in DELAYS {
                 proxy.set_delay(delay);
-                for removal in [Removal::Deletion, Removal::Eviction] {
-                    let mut admitted = 0;
-                    for _ in 0..ROUNDS {
-                        admitted += MEMBERS - removal.send(cluster, NAMESPACE, &[0, 1, 2]).len();
-                        cluster.wait_pods_ready(NAMESPACE, "etcd", MEMBERS);
-                        witness.assert_quorum_through(1);
-                    }
-                    println!(
-                        "{removal:?} with a delay of {delay:?}: {admitted} of {} admitted",
-                        ROUNDS * MEMBERS
-                    );
-                }
+                println!("with a delay of {delay:?}:");
+                race(cluster, &witness);
             }
             assert_eq!(calls_that_failed_open(cluster), failed_open);
             check_drain(cluster, &proxy);
@@ -94,17 +84,18 @@ pub(crate) mod long {
 
             // The server's own requests end after four seconds.
             proxy.set_delay(Duration::from_secs(5));
+            let check = |command: &str, expected: Option<i32>| {
+                let (code, output) = run(command);
+                assert!(
+                    output.contains("the API server is slow")
+                        && !output.contains("timed out after"),
+                    "{command}"
+                );
+                assert_eq!(code, expected, "{command}");
+            };
             thread::scope(|scope| {
                 for (command, expected) in commands.into_iter().zip(prompt) {
-                    scope.spawn(move || {
-                        let (code, output) = run(command);
-                        assert!(
-                            output.contains("the API server is slow")
-                                && !output.contains("timed out after"),
-                            "{command}"
-                        );
-                        assert_eq!(code, expected, "{command}");
-                    });
+                    scope.spawn(move || check(command, expected));
                 }
             });
             let (code, output) = run("databases --request-timeout=1s");
@@ -124,6 +115,19 @@ pub(crate) mod long {
                 assert_eq!(run(command).0, Some(0), "{command}");
             }
         });
+    }
+}
+
+/// Deletes all members at once, and then evicts them, each in many rounds.
+fn race(cluster: &TestCluster, witness: &Witness) {
+    for removal in [Removal::Deletion, Removal::Eviction] {
+        let mut admitted = 0;
+        for _ in 0..ROUNDS {
+            admitted += MEMBERS - removal.send(cluster, NAMESPACE, &[0, 1, 2]).len();
+            cluster.wait_pods_ready(NAMESPACE, "etcd", MEMBERS);
+            witness.assert_quorum_through(1);
+        }
+        println!("  {removal:?}: {admitted} of {} admitted", ROUNDS * MEMBERS);
     }
 }
 

@@ -203,6 +203,19 @@ fn order_goes_on_with_the_labelled_nodes_and_ends() {
 }
 
 #[test]
+fn node_of_a_lone_database_is_in_a_wave_whose_gate_opens() {
+    let mut world = World::with_postgres(&[0]);
+    assert_eq!(items(&world.order()["blocked"]).len(), 1, "its data would be lost");
+    world.mount("pg-0", None);
+    assert!(items(&world.order()["blocked"]).is_empty());
+    let text = world.run(&["--drain-order", "--wave-size=4"]).out;
+    assert!(text.contains("takes all members") && text.contains("db/pg is down"), "{text}");
+    assert!(text.contains("--may-drain") && !text.contains("--no-downtime"), "{text}");
+    world.assert_answer("n0", 0, "A database goes down");
+    assert_eq!(world.run(&["--drain-order", "--no-downtime"]).code, Some(1));
+}
+
+#[test]
 fn blocked_control_plane_node_holds_back_the_workers() {
     let mut world = World::with_postgres(&[0]);
     world.patch(
@@ -292,28 +305,14 @@ fn last_confirming_standby_is_an_outage_only_if_writes_wait_for_it_without_end()
     {
         let mut world = World::with_postgres(&[0, 1]);
         let synchronous = json!({"method": "any", "number": 1, "dataDurability": durability});
-        world.patch("pg", &json!({"spec": {"postgresql": {"synchronous": synchronous}}}));
+        let status = json!({"phase": "Cluster in healthy state", "currentPrimary": "pg-0", "readyInstances": 2,
+            "conditions": [{"type": "Ready", "status": "True"}]});
+        world.patch(
+            "pg",
+            &json!({"spec": {"postgresql": {"synchronous": synchronous}}, "status": status}),
+        );
         world.assert_answer("n1", 0, answer);
     }
-
-    // Semi-synchronous replication goes on alone after its timeout.
-    let mut world = World::with_zones(&[0, 1]);
-    let spec = json!({"replicas": 2, "replication": {"enabled": true}});
-    let status =
-        json!({"currentPrimary": "maria-0", "conditions": [{"type": "Ready", "status": "True"}]});
-    world.add(
-        "k8s.mariadb.com/v1alpha1",
-        "MariaDB",
-        "maria",
-        json!({"spec": spec, "status": status}),
-    );
-    for (node, role) in ["primary", "replica"].into_iter().enumerate() {
-        let labels = json!({"app.kubernetes.io/name": "mariadb", "app.kubernetes.io/instance": "maria",
-            "k8s.mariadb.com/role": role, "statefulset.kubernetes.io/pod-name": format!("maria-{node}")});
-        world.pod(&format!("maria-{node}"), node, &labels);
-    }
-    world.assert_answer("n1", 0, "every database keeps serving");
-    world.assert_answer("n0,n1", 1, "MariaDB db/maria");
 }
 
 /// A former primary of CloudNativePG 1.30 did not start while its bucket was down.

@@ -2357,8 +2357,8 @@ spec:
                 type: object
               checks:
                 description: >-
-                  Results of the pre-flight checks, and `Availability` if no probe watched the
-                  fault.
+                  Results of the pre-flight checks, and `Availability` with what the probes
+                  measured during the fault.
                 items:
                   description: Result of one pre-flight check.
                   properties:

@@ -86,6 +86,7 @@ spec:
                   - RiskFound
                   - DatabaseDeleted
                   - OverrideCreated
+                  - GuardRemoved
                   type: string
                 maxItems: 16
                 type: array
@@ -222,6 +223,7 @@ spec:
                       - RiskFound
                       - DatabaseDeleted
                       - OverrideCreated
+                      - GuardRemoved
                       type: string
                     id:
                       description: Identifier, which is the same for every attempt.

@@ -2235,7 +2235,7 @@ spec:
               conditions:
                 description: |-
                   Conditions of the experiment. `Ready` means that it is valid and that its ticks start runs.
-                  `AvailabilityNotMeasured` means that no probe watched the fault of its last run.
+                  `AvailabilityNotMeasured` is true if no probe watched the fault of its last run, and otherwise has its availability.
                 items:
                   description: One aspect of the current state of a resource.
                   properties:

@@ -229,29 +229,45 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         finding.details.push("every member is protected as if it were the primary".to_owned());
         fixes.push(format!("if no failover is in progress, {}", how_to_find_primary(group)));
     }
-    let ailing = health.filter(|health| health.needs_attention());
-    if let Some(reason) = ailing.and_then(Health::complaint) {
-        finding.details.push(format!("it is unhealthy: {reason}"));
-        fixes.push("repair it before any experiment".to_owned());
-    } else if healthy == 0 && (database.paused || group.size == 0) {
-        finding.details.push("it is stopped, and serves no client".to_owned());
-        fixes.push("if it should run, resume it or scale it up".to_owned());
-    } else if database.paused {
-        finding
-            .details
-            .push("it is paused, so its operator does not repair it or fail over".to_owned());
-        fixes.push("when the work on it is done, resume it".to_owned());
-    } else if ailing.is_some() {
-        fixes.push(format!(
-            "see which members are down: `firebreak databases {}/{}`",
-            group.namespace, group.name
-        ));
+    if let Some((detail, fix)) = trouble(group, database, health) {
+        finding.details.extend(detail);
+        fixes.push(fix);
     }
     if !fixes.is_empty() {
         finding.status = Status::Warning;
         finding.fix = Some(fixes.join("; "));
     }
     finding
+}
+
+/// Returns why a database does not run as it should, if its count of members does not show that, and what to do.
+fn trouble(
+    group: &Group,
+    database: &Database,
+    health: Option<Health<'_>>,
+) -> Option<(Option<String>, String)> {
+    let ailing = health.filter(|health| health.needs_attention());
+    let is_down = health.map_or(0, Health::count_up) == 0;
+    let (detail, fix) = if let Some(reason) = ailing.and_then(Health::complaint) {
+        (format!("it is unhealthy: {reason}"), "repair it before any experiment")
+    } else if is_down && (database.paused || group.size == 0) {
+        (
+            "it is stopped, and serves no client".to_owned(),
+            "if it should run, resume it or scale it up",
+        )
+    } else if database.paused {
+        (
+            "it is paused, so its operator does not repair it or fail over".to_owned(),
+            "when the work on it is done, resume it",
+        )
+    } else {
+        let fix = format!(
+            "see which members are down: `firebreak databases {}/{}`",
+            group.namespace, group.name
+        );
+        return ailing.map(|_| (None, fix));
+    };
+    Some((Some(detail), fix.to_owned()))
 }
 
 fn has_database_limits(group: &Group, set: &PolicySet, inventory: &Inventory) -> bool {

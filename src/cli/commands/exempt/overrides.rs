@@ -34,12 +34,13 @@ const CLOCK_SKEW: Duration = Duration::from_mins(5);
 /// Longest pause of a replica's cache, after which it has the override.
 const CACHE_DELAY: Duration = Duration::from_secs(2);
 /// What printed commands and manuals have in place of a reason.
-const PLACEHOLDERS: [&str; 4] = ["TEXT", "REASON", "TODO", "..."];
+const PLACEHOLDERS: [&str; 3] = ["TEXT", "REASON", "..."];
 /// Number of databases that are named before an override is created.
 const MAX_LISTED: usize = 10;
 
 #[derive(Debug, Clone, Args)]
 #[group(skip)]
+#[expect(clippy::struct_excessive_bools, reason = "they are flags of the command line")]
 pub(super) struct OverrideArgs {
     /// Create an override in the live cluster, for --database, --namespace or --all. It lifts every
     /// denial of evicting or deleting their pods, and admits no chaos

@@ -54,9 +54,10 @@ impl RisksArgs {
             policies.chain(edition).collect::<Vec<_>>().concat()
         );
         let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
-        // The wave announces the outage of a proxy. Unless that is accepted, the strict gate would never open.
-        let takes_proxy = wave.outages.iter().any(|outage| outage.is_proxy);
-        let strict = if takes_proxy && !self.refuses_downtime() { "" } else { " --no-downtime" };
+        // The wave announces the outage of a lone database or proxy. Unless that is accepted, the strict gate would never open.
+        let has_downtime =
+            wave.outages.iter().any(|outage| outage.is_proxy || outage.is_unaccepted);
+        let strict = if has_downtime && !self.refuses_downtime() { "" } else { " --no-downtime" };
         let drain = format!(
             "{risks} --may-drain {}{strict} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
             names.join(",")

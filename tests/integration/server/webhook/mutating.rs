@@ -345,7 +345,10 @@ async fn invalid_backup_defaults_are_denied() {
 async fn slow_api_server_leaves_the_cached_namespace_and_the_last_schema() {
     let api = api();
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
-    let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default"), namespace]));
+    // Whether a Secret exists is never taken from an earlier answer.
+    let mut defaults = defaults("default");
+    defaults["spec"]["missingSecret"] = json!("Inject");
+    let webhook = mutating_webhook(&api, &backup_cache(&[defaults, namespace]));
     let prompt = patch(&create_database(&webhook).await);
     api.set_unresponsive(true);
     let slow = patch(&create_database(&webhook).await);

@@ -105,7 +105,7 @@ fn minor_upgrade_hides_no_other_change_of_the_same_update() {
     };
     assert_silent(&upgrade(json!({"logLevel": "warning"})));
     assert_warned(&upgrade(json!({"instances": 1})), "with one member");
-    assert_denied(&upgrade(json!({"plugins": null})), "BackupsStopped");
+    assert_denied(&upgrade(json!({"plugins": []})), "BackupsStopped");
     assert_denied(
         &upgrade(json!({"affinity": {"nodeSelector": {"disk": "fast"}}})),
         "MemberUnschedulable",
