@@ -394,7 +394,7 @@ spec:
                     effect:
                       description: What the override admits, what stopped the chaos, or what is no longer guarded.
                       type: string
-                    ended_guards:
+                    endedGuards:
                       description: The guards that it has ended.
                       items:
                         description: A guard that a request has ended for some databases.

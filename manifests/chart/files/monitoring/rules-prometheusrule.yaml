@@ -480,6 +480,17 @@ spec:
             description: >-
               The API server failed to call {{ $labels.name }}, so a database may have been deleted without a record.
             runbook_url: docs/runbook/FirebreakDeletionNotJudged.md
+        - alert: FirebreakReservationsFailing
+          expr: |
+            sum(increase(firebreak_reservation_failures_total[5m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "firebreak cannot write its ledgers"
+            description: >-
+              Chaos is denied, and so is the removal of a healthy member of a replicated database. Drains wait.
+            runbook_url: docs/runbook/FirebreakReservationsFailing.md
         - alert: FirebreakCertificateExpiring
           expr: |
             min(firebreak_webhook_certificate_expiry_timestamp_seconds) - time() < 604800
