@@ -13,7 +13,6 @@ from conformance.gitops.shop import Shop
 from harness import images
 from harness.galera import Galera
 from harness.node import Node, Object
-from harness.shop import create as create_shop
 from harness.system import REPOSITORY, until
 from long.kills.database import Database
 from long.kills.layout import Layout
@@ -78,8 +77,7 @@ def test_fifty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Node
         for database in databases:
             stack.callback(database.delete)
             database.create()
-        create_shop(node)
-        stack.callback(cluster.kubectl, "delete", "namespace", "shop", "--wait=false")
+        stack.callback(cluster.kubectl, "delete", "--namespace=shop", "--ignore-not-found", "statefulset/galera")
         galera = Galera(node)
         galera.wait_healthy()
         galera.query("CREATE TABLE marks (id int PRIMARY KEY); INSERT INTO marks VALUES (1)")
