@@ -141,9 +141,6 @@ families! {
     /// Ledger write conflicts.
     Conflicts => "firebreak_reservation_conflicts_total", MetricKind::Counter, [],
         "Number of ledger writes that were retried because of a conflicting write.";
-    /// Reservations that failed.
-    ReservationFailures => "firebreak_reservation_failures_total", MetricKind::Counter, [],
-        "Number of admission requests whose ledger could not be read or written in time.";
     /// Uses of Exemptions.
     Exempted => "firebreak_exemption_uses_total", MetricKind::Counter, ["exemption"],
         "Number of requests that this replica admitted because of an Exemption.";
@@ -429,4 +426,6 @@ families! {
         "1 while the probes of a region drill are served after the primary has moved.";
     WebhookConfiguration => "firebreak_webhook_configuration", MetricKind::ByLeader, ["kind", "name", "state"],
         "1 for each webhook configuration, with its state: Present, Lifted, Unknown, or else Missing if firebreak or a policy needs it, and Off if it is optional.";
+    ReservationFailures => "firebreak_reservation_failures_total", MetricKind::Counter, [],
+        "Number of admission requests whose ledger could not be read or written in time.";
 }
