@@ -17,11 +17,12 @@ use tokio::task::JoinSet;
 use tokio::time::timeout;
 
 use super::access::{self, Access};
-use super::observation::{DryRun, Observation, Webhook};
+use super::observation::{DryRun, Observation, StopDryRuns, Webhook};
 use super::{confinement, lost_guards, rollback, stops};
 use crate::admit::ping;
 use crate::api::policy::{BlastRadiusPolicy, GROUP, POLICY, VERSION};
 use crate::api::stop::EmergencyStop;
+use crate::base::object::ObjectRef;
 use crate::base::request::User;
 use crate::base::yaml;
 use crate::chaos::Accounts;
@@ -35,10 +36,11 @@ use crate::cluster::k8s::watch::ListedKind;
 use crate::cluster::tls::cert_info::CertInfo;
 use crate::cluster::tls::parse_certificates;
 use crate::model::inventory::ClusterCache;
-use crate::server::manifests::{NAME, NAMESPACE};
+use crate::server::manifests::{NAME, NAMESPACE, PODS_GUARD_NAME, data_guard};
 use crate::server::process::webhook_configurations::LIFTED;
 
-const MAX_CONCURRENT_REVIEWS: usize = 8;
+/// An installation needs a few hundred reviews. They are cheap, because the API server stores nothing for them.
+const MAX_CONCURRENT_REVIEWS: usize = 32;
 
 /// Reads the cluster. Fails only if the API server does not respond at all.
 pub(super) fn observe(
@@ -55,54 +57,78 @@ pub(super) fn observe(
         }
         served.push(kind);
     }
+    // Requests that need no other's result are sent together, because a slow API server delays each.
     live.with_client(async |client| {
-        let webhooks = read_webhooks(&client, NAME).await;
+        let dynamic = DynamicClient::new(client.clone());
+        let kind = kind_ref(GROUP, VERSION, "SanctionedExperiment", "");
+        let (webhooks, deletion_webhooks, data_webhooks, experiments) = tokio::join!(
+            read_webhooks(&client, NAME),
+            read_webhooks(&client, PODS_GUARD_NAME),
+            read_webhooks(&client, data_guard::NAME),
+            Box::pin(dynamic.list(&kind, "", Consistency::Cached)),
+        );
         let of_service = webhooks.iter().flatten().find_map(|it| it.namespace.as_deref());
         let namespace = namespace.or(of_service).unwrap_or(NAMESPACE).to_owned();
-        let kind = kind_ref(GROUP, VERSION, "SanctionedExperiment", "");
-        let dynamic = DynamicClient::new(client.clone());
-        let experiments = dynamic.list(&kind, "", Consistency::Cached).await;
         let needed = access::needed(&served, experiments.as_deref().unwrap_or_default());
-        let account = Box::pin(impersonate(live, &namespace)).await;
-        let deployment = crate::base::object::ObjectRef {
-            name: NAME.to_owned(),
-            ..kind_ref("apps", "v1", "Deployment", &namespace)
-        };
-        let config = read_config(&client, &namespace).await;
+        let deployment =
+            ObjectRef { name: NAME.to_owned(), ..kind_ref("apps", "v1", "Deployment", &namespace) };
+        let now = Timestamp::now();
+        let (dry_runs, of_account, granted, deployment, config, unrecognized, stored, interventions) = tokio::join!(
+            Box::pin(ping_webhooks(&client)),
+            Box::pin(dry_runs_as_account(live, &dynamic, &namespace)),
+            review_all(&client, &namespace, needed),
+            Box::pin(dynamic.list_one(&deployment)),
+            read_config(&client, &namespace),
+            list_unrecognized(&client),
+            Box::pin(rollback::list(&client)),
+            Box::pin(lost_guards::recent_interventions(&dynamic, now)),
+        );
+        let [policy_dry_run, data_dry_run, eviction_dry_run] = dry_runs;
+        let (is_confined, stop_dry_runs) = of_account;
+        let defaults = edition.or_of(cluster.all(GROUP, POLICY)).defaults();
         Observation {
-            deployment: Box::pin(dynamic.list_one(&deployment)).await.ok().flatten(),
-            now: Timestamp::now(),
-            deletion_webhooks: read_webhooks(&client, crate::server::manifests::PODS_GUARD_NAME)
-                .await,
-            data_webhooks: read_webhooks(&client, crate::server::manifests::data_guard::NAME).await,
-            policy_dry_run: Box::pin(ping_webhook(&client)).await,
-            data_dry_run: Box::pin(create_stop(&client, ping::OF_DATA_GUARD)).await,
-            eviction_dry_run: evict_pod(&client).await,
+            deployment: deployment.ok().flatten(),
+            now,
+            deletion_webhooks,
+            data_webhooks,
+            policy_dry_run,
+            data_dry_run,
+            eviction_dry_run,
             accounts: config.as_ref().map(accounts).unwrap_or_default(),
             accepts_any_caller: config.is_some_and(|config| {
                 config["clientCaFile"].is_null() && config["clientAuthority"].is_null()
             }),
-            unrecognized: list_unrecognized(&client).await,
+            unrecognized,
             experiments: experiments.map_err(|error| error.to_string()),
-            granted: review_all(&client, &namespace, needed).await,
-            is_confined: match &account {
-                Ok(account) => Box::pin(confinement::is_confined(account, &namespace)).await,
-                Err(error) => Err(error.clone()),
-            },
-            stop_dry_runs: Box::pin(stops::dry_runs(&dynamic, account)).await,
-            stored: Box::pin(rollback::list(&client)).await,
-            interventions: Box::pin(lost_guards::recent_interventions(&dynamic, Timestamp::now()))
-                .await,
-            requires_every_guard: edition
-                .or_of(cluster.all(GROUP, POLICY))
-                .defaults()
-                .requires_every_guard,
+            granted,
+            is_confined,
+            stop_dry_runs,
+            stored,
+            interventions,
+            requires_every_guard: defaults.requires_every_guard,
             namespace,
             served,
             cluster,
             webhooks,
         }
     })
+}
+
+/// Returns the dry runs that reach the webhooks for policies, for data and for evictions.
+async fn ping_webhooks(client: &Client) -> [DryRun; 3] {
+    tokio::join!(ping_webhook(client), create_stop(client, ping::OF_DATA_GUARD), evict_pod(client))
+        .into()
+}
+
+/// Finds out whether firebreak's ServiceAccount is confined, and whether it can stop chaos.
+async fn dry_runs_as_account(
+    live: &LiveClusterArgs,
+    client: &DynamicClient,
+    namespace: &str,
+) -> (Result<bool, String>, Result<StopDryRuns, String>) {
+    let account = Box::pin(impersonate(live, namespace)).await;
+    let is_confined = async { confinement::is_confined(&account.clone()?, namespace).await };
+    tokio::join!(Box::pin(is_confined), Box::pin(stops::dry_runs(client, account.clone())))
 }
 
 /// Returns a client that acts as firebreak's ServiceAccount.

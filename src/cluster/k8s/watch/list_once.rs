@@ -7,7 +7,6 @@ use futures::stream::{self, StreamExt as _};
 use kube::Client;
 use tokio::time::sleep;
 
-use super::MAX_CONCURRENT_LISTS;
 use super::decode::Status;
 use super::discover::{Discovery, GroupVersions, WantedKinds, discover};
 use super::requests::{self, WatchError};
@@ -16,6 +15,9 @@ use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::cluster::k8s::retry::retrying_client;
 use crate::model::inventory::PROFILE;
+
+/// More than a replica sends, because a user waits for a command, and a slow API server delays each list.
+const MAX_CONCURRENT_LISTS: usize = 16;
 
 /// Maximum number of attempts per list.
 const MAX_ATTEMPTS: u32 = 3;
