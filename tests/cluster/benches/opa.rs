@@ -1,10 +1,11 @@
 //! Benchmark beside OPA: `make bench-opa`. It needs `wrk`, and `opa` on `PATH` or its path in `OPA`.
 //!
 //! Sends the same dry runs over TLS to a real replica, and to OPA with the same pods as data. The
-//! batches alternate, so that a ratio compares measurements taken close together.
+//! batches alternate, so that a ratio compares measurements taken close together. Two more loads on the replica
+//! show what is left without the verdict, and without any handler.
 
 use std::net::TcpListener;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use firebreak::cli::demo::client::Client;
@@ -22,12 +23,13 @@ const NAMESPACE: &str = "team-3";
 const CONNECTIONS: usize = 16;
 const BATCHES: usize = 15;
 
-/// Makes `wrk` post its body, and fail unless every review is allowed.
+/// Makes `wrk` post its body, and fail unless every response has the `expected` status, and every review is allowed.
 const SCRIPT: &str = r#"
 wrk.method = "POST"
 wrk.headers["Content-Type"] = "application/json"
 function response(status, headers, body)
-  if not body:find('"allowed":true', 1, true) then io.stderr:write(body) os.exit(1) end
+  local is_denied = status == 200 and not body:find('"allowed":true', 1, true)
+  if status ~= expected or is_denied then io.stderr:write(body) os.exit(1) end
 end
 "#;
 
@@ -54,30 +56,56 @@ pub(crate) fn run(cluster: &TestCluster) {
     let (opa, opa_url) = start_opa(cluster, &ca);
     let replica = &replicas.all[0];
     let own_url = format!("https://{}/validate", replica.listen);
-    let servers = [(&replica.process, own_url), (&opa, opa_url)];
     let client = Client::new(&ca.pem()).expect("the CA is valid");
-    let body = String::from_utf8(review("1", "5m")).expect("JSON is UTF-8");
-    let script =
-        write_file(cluster.dir(), "review.lua", format!("wrk.body = [==[{body}]==]{SCRIPT}"));
-    for (_, url) in &servers {
+    for url in [&own_url, &opa_url] {
         until("the server gives the right verdicts", || check_verdicts(cluster, &client, url));
-        send_batch(&script, url);
     }
 
-    let mut rates =
-        [(); BATCHES].map(|()| servers.each_ref().map(|(_, url)| send_batch(&script, url)));
-    rates.sort_by(|a, b| (a[0] / a[1]).total_cmp(&(b[0] / b[1])));
+    let chaos = String::from_utf8(review("1", "5m")).expect("JSON is UTF-8");
+    let unknown = chaos.replace("chaos-mesh.org", "example.com").replace("PodChaos", "Example");
+    let load = |name, url: &str, body: &str, status: u16| {
+        let script = format!("wrk.body = [==[{body}]==]\nexpected = {status}{SCRIPT}");
+        let script = write_file(cluster.dir(), &format!("{name}.lua"), script);
+        Load { name, url: url.to_owned(), script }
+    };
     println!("{pods} pods, {CONNECTIONS} connections");
-    println!("server | reviews per second | resident memory | of that, pages of the binary");
-    for (index, name) in ["firebreak", "OPA"].into_iter().enumerate() {
-        let rate = rates[BATCHES / 2][index];
-        let [resident, mapped] = ["VmRSS:", "RssFile:"].map(|field| {
-            servers[index].0.status_kib(field).expect("/proc has memory") * 1024 / 1_000_000
-        });
-        println!("{name} | {rate:.0} | {resident} MB | {mapped} MB");
+    print_rates(&[
+        load("OPA", &opa_url, &chaos, 200),
+        load("firebreak", &own_url, &chaos, 200),
+        load("firebreak, a kind that it does not judge", &own_url, &unknown, 200),
+        // A path without a route goes through TLS, HTTP and the middleware to a handler that does nothing.
+        load("firebreak, an empty handler", &format!("{own_url}/nothing"), &chaos, 404),
+    ]);
+    println!("server | resident memory | of that, pages of the binary");
+    for (name, process) in [("OPA", &opa), ("firebreak", &replica.process)] {
+        let [resident, mapped] = ["VmRSS:", "RssFile:"]
+            .map(|field| process.status_kib(field).expect("/proc has memory") * 1024 / 1_000_000);
+        println!("{name} | {resident} MB | {mapped} MB");
     }
-    let [low, median, high] = [0, BATCHES / 2, BATCHES - 1].map(|at| rates[at][0] / rates[at][1]);
-    println!("throughput compared with OPA: {median:.1} ({low:.1} to {high:.1})");
+}
+
+/// The requests that `wrk` sends to one server.
+struct Load {
+    name: &'static str,
+    url: String,
+    script: PathBuf,
+}
+
+/// Prints the median rate of each load, and its ratio to the first load of the same round.
+fn print_rates(loads: &[Load]) {
+    let send_round = || loads.iter().map(send_batch).collect::<Vec<f64>>();
+    // The first round only warms the servers up.
+    send_round();
+    let rounds = [(); BATCHES].map(|()| send_round());
+    println!("load | requests per second | compared with {}", loads[0].name);
+    for (index, load) in loads.iter().enumerate() {
+        let mut rates = rounds.each_ref().map(|round| round[index]);
+        let mut ratios = rounds.each_ref().map(|round| round[index] / round[0]);
+        rates.sort_by(f64::total_cmp);
+        ratios.sort_by(f64::total_cmp);
+        let [low, median, high] = [0, BATCHES / 2, BATCHES - 1].map(|at| ratios[at]);
+        println!("{} | {:.0} | {median:.1} ({low:.1} to {high:.1})", load.name, rates[BATCHES / 2]);
+    }
 }
 
 /// Starts OPA with the cluster's pods, and returns its URL.
@@ -130,11 +158,11 @@ fn check_verdicts(cluster: &TestCluster, client: &Client, url: &str) -> Result<(
 }
 
 /// Sends reviews for a second, and returns their rate.
-fn send_batch(script: &Path, url: &str) -> f64 {
+fn send_batch(load: &Load) -> f64 {
     let output = Command::new("wrk")
         .args(["--threads=1", "--duration=1s", &format!("--connections={CONNECTIONS}"), "--script"])
-        .arg(script)
-        .arg(url)
+        .arg(&load.script)
+        .arg(&load.url)
         .output()
         .expect("wrk is installed");
     let text = String::from_utf8_lossy(&output.stdout);

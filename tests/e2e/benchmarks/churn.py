@@ -1,7 +1,8 @@
 """Measures a replica while 200 pods change each second, at 10,000 pods and at 100,000 with 5,000 databases.
 
 The replica is the leader, and watches a simulated API server. Each pod in turn stops being ready, is deleted, is
-created again and becomes ready, and its owner's status follows. Arguments replace the two numbers of databases.
+created again and becomes ready, and its owner's status follows. The figures are medians of five runs.
+Arguments replace the two numbers of databases.
 """
 
 import http.client
@@ -32,6 +33,7 @@ from harness.watches import WatchedServer
 
 CHANGES_PER_SECOND = 200
 SECONDS = 30
+RUNS = 5
 POLL_INTERVAL = 0.005
 POLICY = {
     "apiVersion": "firebreak.dev/v1alpha1",
@@ -203,7 +205,10 @@ def measure(databases: int) -> dict[str, float]:
 
 if __name__ == "__main__":
     small, large = [int(argument) for argument in sys.argv[1:]] or [500, 5000]
-    first, second = measure(small), measure(large)
+    runs = [(measure(small), measure(large)) for _ in range(RUNS)]
     print(f"| measure | {small * 20:,} pods | {large * 20:,} pods | ratio |\n|---|--:|--:|--:|")
-    for name in first:
-        print(f"| {name} | {first[name]:.1f} | {second[name]:.1f} | {second[name] / first[name]:.1f} |")
+    for name in runs[0][0]:
+        medians = [statistics.median(run[size][name] for run in runs) for size in (0, 1)]
+        ratios = [second[name] / first[name] for first, second in runs]
+        ratio = f"{statistics.median(ratios):.1f} ({min(ratios):.1f} to {max(ratios):.1f})"
+        print(f"| {name} | {medians[0]:.1f} | {medians[1]:.1f} | {ratio} |")
