@@ -10,7 +10,7 @@ use serde_json::Value;
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref, with_timeout};
 use super::stored_runs::created;
 use crate::api::experiment::restore::RestoreMethod;
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::run::restore::network::{
     CLUSTER_PLUGIN_POLICIES, Direction, NAMESPACED_PLUGIN_POLICIES, NETWORK_POLICY,
     NamespacePolicies,
@@ -141,9 +141,22 @@ impl DynamicClient {
             .chain(CLUSTER_PLUGIN_POLICIES.map(|kind| (kind, "")));
         let lists = kinds.map(|((group, version, kind), namespace)| async move {
             let kind = kind_ref(group, version, kind, namespace);
-            self.list(&kind, "", Consistency::Latest).await
+            match self.list(&kind, "", Consistency::Latest).await {
+                // The API server checks permissions first, and so forbids even a kind that it does not have.
+                Err(error) if error.has_code(403) && !self.serves(&kind).await? => Ok(Vec::new()),
+                listed => listed,
+            }
         });
         Ok(try_join_all(lists).await?.into_iter().flatten().collect())
+    }
+
+    /// Whether the API server has a kind. Every user may find that out.
+    async fn serves(&self, kind: &ObjectRef) -> Result<bool, ApiError> {
+        match with_timeout(self.client().list_api_group_resources(&kind.api_version())).await {
+            Ok(served) => Ok(served.resources.iter().any(|resource| resource.kind == kind.kind)),
+            Err(error) if error.is_not_found() => Ok(false),
+            Err(error) => Err(error),
+        }
     }
 
     /// Deletes an object of a scratch instance.

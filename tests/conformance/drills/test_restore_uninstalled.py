@@ -98,8 +98,10 @@ def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_p
     shell = team_shell(original, tmp_path)
     assert shell.attempt("kubectl get nodes").returncode != 0
     first = original.server("source")["metadata"]["name"]
-    scale = json.dumps([{"op": "add", "path": "/spec/instances/0/replicas", "value": 2}])
-    namespace.kubectl("patch", "postgresclusters/source", "--type=json", f"--patch={scale}")
+    nightly = {"full": f"0 {(datetime.now(UTC).hour + 12) % 24} * * *"}
+    changes = {"/spec/instances/0/replicas": 2, "/spec/backups/pgbackrest/repos/0/schedules": nightly}
+    patch = json.dumps([{"op": "add", "path": path, "value": value} for path, value in changes.items()])
+    namespace.kubectl("patch", "postgresclusters/source", "--type=json", f"--patch={patch}")
     standbys = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND usename = '_crunchyrepl'"
     until("a standby", lambda: original.sql(standbys), timeout=300, interval=2)
     namespace.kubectl("exec", first, "--container=database", "--", "patronictl", "switchover", "--force")
@@ -120,7 +122,8 @@ def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_p
     original.assert_no_copy()
     shell.follow(shell.run(f"{printed(output, '--new-database')} --yes"), "kubectl get")
     assert original.psql("source-restored", "-Atc", count, "source") == str(ROWS + 1)
-    shell.run(f"firebreak backups {namespace.name}/source-restored")
+    backups = f"firebreak backups {namespace.name}/source-restored"
+    until("its first backup", lambda: shell.attempt(backups).returncode == 0, timeout=180, interval=5)
 
     info = ["exec", first, "--container=database", "--", "pgbackrest", "info", "--output=json"]
     label = json.loads(namespace.kubectl(*info))[0]["backup"][0]["label"]

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{anyhow, bail, ensure};
+use anyhow::{Context as _, anyhow, bail, ensure};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -181,7 +181,9 @@ impl Restorer<'_, '_> {
             never_backed_up: original.database.has_nothing_to_restore(),
             backups: &backups,
             services: &client.list_in(SERVICE, self.namespace, "").await?,
-            network_policies: &client.all_network_policies(self.namespace).await?,
+            network_policies: &client.all_network_policies(self.namespace).await.context(
+                "failed to read the network policies, which the copy's own must not widen; an administrator can let you list them, or run this command",
+            )?,
             database_ports: database_ports(original.inventory),
         };
         let backup = if let Target::Backup(name) = target { Some(name.as_str()) } else { None };
