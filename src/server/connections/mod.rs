@@ -2,6 +2,7 @@
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
+mod activity;
 mod connection_limit;
 
 use std::net::{SocketAddr, TcpListener};
@@ -9,9 +10,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
-use axum::extract::{Request, State};
-use axum::middleware::{Next, from_fn_with_state};
-use axum::response::Response;
 use axum::{Extension, Router};
 use futures::FutureExt as _;
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
@@ -22,8 +20,10 @@ use tokio::net::TcpStream;
 use tokio::sync::watch;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
+use tower::{ServiceExt as _, service_fn};
 
 use crate::cluster::tls::{HttpVersion, ServingCert};
+use activity::Activity;
 use connection_limit::ConnectionCounts;
 
 /// Names in the client certificate.
@@ -245,9 +245,12 @@ async fn serve_http<S>(
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
 {
     let builder = builder(protocol, &context.limits);
-    let (requests, open) = watch::channel(0_usize);
-    let router = router.layer(from_fn_with_state(Arc::new(requests), count_in_flight));
-    let service = TowerToHyperService::new(router);
+    let activity = Arc::new(Activity::new());
+    let counted = Arc::clone(&activity);
+    let service = TowerToHyperService::new(service_fn(move |request| {
+        let in_flight = counted.start_request();
+        router.clone().oneshot(request).inspect(move |_| drop(in_flight))
+    }));
     let connection = builder.serve_connection(TokioIo::new(stream), service);
     tokio::pin!(connection);
     let mut phase = context.phase.clone();
@@ -263,7 +266,7 @@ async fn serve_http<S>(
             connection.as_mut().graceful_shutdown();
             connection.await
         }
-        () = wait_for_idle(open, context.limits.idle) => {
+        () = activity.wait_for_idle(context.limits.idle) => {
             connection.as_mut().graceful_shutdown();
             // Drop the connection if the client ignores the graceful shutdown.
             timeout(context.limits.handshake, connection).await.unwrap_or(Ok(()))
@@ -271,47 +274,6 @@ async fn serve_http<S>(
     };
     if let Err(error) = ended {
         tracing::debug!(%error, "failed to serve connection");
-    }
-}
-
-/// Number of requests in flight on a connection.
-type InFlightCount = Arc<watch::Sender<usize>>;
-
-/// Counts as one request in flight until it is dropped.
-struct InFlightGuard(InFlightCount);
-
-impl InFlightGuard {
-    fn new(requests: InFlightCount) -> Self {
-        requests.send_modify(|open| *open += 1);
-        Self(requests)
-    }
-}
-
-impl Drop for InFlightGuard {
-    fn drop(&mut self) {
-        self.0.send_modify(|open| *open -= 1);
-    }
-}
-
-async fn count_in_flight(
-    State(requests): State<InFlightCount>,
-    request: Request,
-    next: Next,
-) -> Response {
-    let _in_flight = InFlightGuard::new(requests);
-    next.run(request).await
-}
-
-/// Waits until the connection has had no request for `idle_timeout`.
-async fn wait_for_idle(mut open: watch::Receiver<usize>, idle_timeout: Duration) {
-    loop {
-        let _ = open.wait_for(|open| *open == 0).await;
-        match timeout(idle_timeout, open.changed()).await {
-            Ok(Ok(())) => {}
-            // The sender was dropped with the connection.
-            Ok(Err(_)) => std::future::pending().await,
-            Err(_) => return,
-        }
     }
 }
 

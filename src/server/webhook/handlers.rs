@@ -265,7 +265,11 @@ impl ValidatingWebhook {
             return (verdict, Vec::new());
         };
         let admitted = JudgedRequest { instead: None, view, request, verdict: &verdict, now };
-        ledgers.admit_within(admitted, deadline.saturating_duration_since(Instant::now())).await
+        if ledgers.is_uncontested_dry_run(admitted) {
+            return (verdict, Vec::new());
+        }
+        let limit = deadline.saturating_duration_since(Instant::now());
+        Box::pin(ledgers.admit_within(admitted, limit)).await
     }
 }
 

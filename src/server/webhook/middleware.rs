@@ -2,6 +2,7 @@
 //! and sets the deadline.
 
 use std::convert::Infallible;
+use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
@@ -13,6 +14,7 @@ use axum::http::request::Parts;
 use axum::http::{HeaderValue, StatusCode, Version, header};
 use axum::middleware::{Next, from_fn_with_state};
 use axum::response::{IntoResponse as _, Response};
+use futures::future::{FutureExt as _, poll_immediate};
 use http_body_util::BodyExt as _;
 use tokio::sync::{Semaphore, watch};
 use tokio::time::{Instant, timeout};
@@ -178,13 +180,11 @@ async fn admit(middleware: &Middleware, mut request: Request, next: Next) -> Res
         // The semaphore is never closed.
         let memory = memory.acquire_many_owned(permits).await.ok();
         let request = buffer_with_timeout(request, rejections).await?;
-        // Use a separate task, so that a panic fails only this request, and work that has started
-        // is finished even after a timeout.
-        let response = tokio::spawn(async move {
+        let response = isolated(async move {
             let _permits = (permit, memory);
             next.run(request).await
         });
-        response.await.map_err(|_| {
+        response.await.ok_or_else(|| {
             count_rejection(&rejections.panics, "Failed");
             error_response(
                 StatusCode::INTERNAL_SERVER_ERROR,
@@ -197,6 +197,16 @@ async fn admit(middleware: &Middleware, mut request: Request, next: Next) -> Res
         return timeout_response(caller_timeout);
     };
     response.unwrap_or_else(|rejection| rejection)
+}
+
+/// Runs a handler so that a panic fails only its request, and work that has started is finished even after a timeout.
+/// Most handlers wait for nothing, and those are spared a task of their own.
+async fn isolated(handling: impl Future<Output = Response> + Send + 'static) -> Option<Response> {
+    let mut handling = Box::pin(AssertUnwindSafe(handling).catch_unwind());
+    match poll_immediate(&mut handling).await {
+        Some(finished) => finished.ok(),
+        None => tokio::spawn(handling).await.ok()?.ok(),
+    }
 }
 
 /// Counts a request that gets no response from a handler. If the webhook fails open, the request is

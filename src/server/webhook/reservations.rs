@@ -138,6 +138,21 @@ impl Ledgers {
         (verdict, others)
     }
 
+    /// Whether a request is an allowed dry run of chaos whose ledgers are empty. It reserves nothing, and no
+    /// reservation can change its verdict.
+    pub(super) fn is_uncontested_dry_run(&self, judged: JudgedRequest<'_>) -> bool {
+        let JudgedRequest { view, request, verdict, .. } = judged;
+        let is_chaos = verdict.assessment.iter().any(|assessment| assessment.experiment.declared);
+        let is_empty = |(name, _): &(String, String)| {
+            self.store.read_cached(name).is_some_and(|cached| cached.ledger.reservations.is_empty())
+                && self.admitted.of(name).reservations.is_empty()
+        };
+        request.dry_run
+            && is_chaos
+            && verdict.decision != Decision::Deny
+            && ledgers_for_verdict(verdict, &view.inventory, &view.policies).iter().all(is_empty)
+    }
+
     /// Counts an admitted removal in this replica for a while, whatever becomes of the ledger.
     fn remember(
         &self,

@@ -79,8 +79,13 @@ impl WatchHealth {
 
     /// Returns the time since the last activity.
     pub(super) fn age(&self) -> Option<Duration> {
+        self.age_at(Instant::now())
+    }
+
+    fn age_at(&self, now: Instant) -> Option<Duration> {
         let last_activity = self.last_activity.load(Ordering::Relaxed).checked_sub(1)?;
-        Some(self.epoch.elapsed().saturating_sub(Duration::from_millis(last_activity)))
+        let since_epoch = now.saturating_duration_since(self.epoch);
+        Some(since_epoch.saturating_sub(Duration::from_millis(last_activity)))
     }
 
     /// Records that the cache has the initial list, or has marked the kind as unlistable.
@@ -187,12 +192,16 @@ impl HealthRegistry {
 
     /// Describes the stalest watch if its age exceeds `limit`.
     pub(super) fn stale(&self, limit: Duration) -> Option<String> {
-        let (age, resource) = self.oldest(|health| health.served.resource())?;
-        (age > limit).then(|| {
-            let age = format_measured(age);
-            let limit = format_measured(limit);
-            format!("cache of {resource} is stale: last synced {age} ago, limit is {limit}")
-        })
+        // Every admission request comes here, so read the clock once, and describe only what is stale.
+        let now = Instant::now();
+        let kinds = self.kinds.load();
+        let watches = kinds.iter().chain([&self.writer]);
+        let aged = watches.filter_map(|health| Some((health.age_at(now)?, health)));
+        let stale = aged.filter(|(age, health)| *age > limit && !health.is_unlistable());
+        let (age, health) = stale.max_by_key(|(age, _)| *age)?;
+        let resource = health.served.resource();
+        let [age, limit] = [age, limit].map(format_measured);
+        Some(format!("cache of {resource} is stale: last synced {age} ago, limit is {limit}"))
     }
 
     /// Whether a new policy may have been missed: a watch of firebreak's kinds, the CRD watch or
