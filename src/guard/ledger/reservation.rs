@@ -300,7 +300,7 @@ impl fmt::Display for Reservation {
         if let Some(object) = self.removed_object() {
             return write!(
                 f,
-                "{object} counts as gone: its removal was admitted at {}",
+                "{object} counts as gone: its removal was reserved at {}",
                 self.since
             );
         }

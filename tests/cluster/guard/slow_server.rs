@@ -1,7 +1,7 @@
 //! The guard and the commands of on-call, while a proxy delays every response of the API server.
 
 use std::thread;
-use std::time::Duration;
+use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
@@ -84,6 +84,7 @@ pub(crate) mod long {
 
             // The server's own requests end after four seconds.
             proxy.set_delay(Duration::from_secs(5));
+            let slow_since = Instant::now();
             let check = |command: &str, expected: Option<i32>| {
                 let (code, output) = run(command);
                 assert!(
@@ -101,11 +102,13 @@ pub(crate) mod long {
             let (code, output) = run("databases --request-timeout=1s");
             assert!(code == Some(2) && output.contains("raise --request-timeout"));
 
+            // By then, every watch has had to be refreshed through the proxy.
+            thread::sleep(Duration::from_mins(4).saturating_sub(slow_since.elapsed()));
             let denial = Removal::Deletion.send(cluster, NAMESPACE, &[0]).concat();
             let advice = denial
                 .lines()
                 .find_map(|line| line.trim().strip_prefix("firebreak exempt"))
-                .unwrap();
+                .unwrap_or_else(|| panic!("no denial with an override: {denial:?}"));
             assert_eq!(run(&format!("exempt{}", advice.replace("TEXT", "incident"))).0, Some(0));
             until("the override admits it", || {
                 let errors = Removal::Deletion.send(cluster, NAMESPACE, &[0]);
@@ -147,7 +150,7 @@ fn check_drain(cluster: &TestCluster, proxy: &Balancer) {
         proxy.set_delay(Duration::ZERO);
         let output = draining.join().unwrap();
         assert!(
-            output.code == Some(0) && output.stderr.contains("ReservationFailed"),
+            output.code == Some(0) && output.stderr.contains("will retry"),
             "{}",
             output.describe()
         );

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
+use futures::future::join_all;
 use kube::Client;
 use serde::Deserialize;
 
@@ -135,11 +136,16 @@ pub(super) async fn discover(
     let mut discovery = Discovery { wanted: wanted.clone(), ..Discovery::default() };
     let core = resources(client, "", "v1").await?;
     discovery.add("", "v1", core);
-    for group in groups.groups.iter().filter(|group| wanted.has_group(&group.name)) {
-        if let Err(why) = discover_group(client, group, &mut discovery).await {
-            tracing::debug!(group = group.name, %why, "API discovery failed for a group");
-            discovery.failed_groups.push(group.name.clone());
+    // One after another, a few dozen groups take minutes while the API server is slow.
+    let mut requests = Vec::new();
+    for group in &groups.groups {
+        if wanted.has_group(&group.name) {
+            requests.push(discover_group(client, group, wanted));
         }
+    }
+    for of_group in join_all(requests).await {
+        discovery.kinds.extend(of_group.kinds);
+        discovery.failed_groups.extend(of_group.failed_groups);
     }
     let listed = groups.groups.iter().map(|group| group.name.as_str());
     let listed: BTreeSet<&str> = listed.collect();
@@ -177,20 +183,21 @@ impl ApiGroup {
 }
 
 /// Discovers the kinds of a group, each in the first version that serves it.
-async fn discover_group(
-    client: &Client,
-    group: &ApiGroup,
-    discovery: &mut Discovery,
-) -> Result<(), WatchError> {
+async fn discover_group(client: &Client, group: &ApiGroup, wanted: &WantedKinds) -> Discovery {
+    let mut discovery = Discovery { wanted: wanted.clone(), ..Discovery::default() };
     for version in group.ordered_versions() {
         match resources(client, &group.name, version).await {
             Ok(resources) => discovery.add(&group.name, version, resources),
             // The version was removed in the meantime.
             Err(WatchError::Rejected(status)) if status.code == 404 => {}
-            Err(error) => return Err(error),
+            Err(why) => {
+                tracing::debug!(group = group.name, %why, "API discovery failed for a group");
+                discovery.failed_groups.push(group.name.clone());
+                break;
+            }
         }
     }
-    Ok(())
+    discovery
 }
 
 async fn resources(

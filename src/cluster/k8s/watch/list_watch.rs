@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use kube::Client;
-use tokio::sync::{Notify, Semaphore, mpsc, watch};
+use tokio::sync::{Notify, Semaphore, SemaphorePermit, mpsc, watch};
 use tokio::time::{Instant, sleep, timeout};
 
 use super::backoff::{Backoff, DurationRange};
@@ -172,8 +172,19 @@ impl ListWatch {
         &self.health.served
     }
 
+    /// Waits for a permit, unless that would let a fresh cache go stale. While the API server is slow, a few requests at a
+    /// time do not get through all kinds soon enough, and a stale cache cannot protect any quorum.
+    async fn wait_for_turn<'s>(&self, permits: &'s Semaphore) -> Option<SemaphorePermit<'s>> {
+        let staleness = self.shared.staleness;
+        let Some(age) = self.health.age().filter(|age| *age <= staleness) else {
+            return permits.acquire().await.ok();
+        };
+        let limit = staleness.mul_f64(0.75).saturating_sub(age);
+        timeout(limit, permits.acquire()).await.ok()?.ok()
+    }
+
     async fn open(&self, start: WatchStart<'_>) -> Result<Lines, WatchError> {
-        let _permit = self.shared.open_permits.acquire().await;
+        let _permit = self.wait_for_turn(&self.shared.open_permits).await;
         let watch_timeout = self.shared.watch_timeout.random();
         requests::watch(&self.shared.client, self.served(), start, watch_timeout).await
     }
@@ -211,7 +222,7 @@ impl ListWatch {
     /// Lists the kind, and opens a watch at the `resourceVersion` of the list.
     async fn list(&mut self) -> Result<Lines, StepError> {
         let lists = Arc::clone(&self.shared.list_permits);
-        let permit = lists.acquire().await.map_err(|_| StepError::WriterStopped)?;
+        let permit = self.wait_for_turn(&lists).await;
         if self.supports_streaming {
             match self.list_as_stream().await {
                 Err(StepError::Watch(cause)) => {
