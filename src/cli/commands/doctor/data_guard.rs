@@ -17,8 +17,7 @@ use crate::server::manifests::webhooks::MatchConditionSupport;
 
 const UNKNOWN: &str = "it is unknown whether deletions of databases are judged";
 const REGISTER: &str = "set the chart value webhooks.guardData=true, or add the kustomize component overlays/components/guard-data";
-const ADD_POLICY: &str =
-    "add `deletions: {require: Backup}` to the spec of a policy that protects your databases";
+const ADD_POLICY: &str = "add `deletions: {require: Confirmation, evenIfDataStays: true, keepVolumes: true}` to the spec of a policy that protects your databases";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
     let check = Check::Data;

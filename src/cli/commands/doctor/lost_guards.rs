@@ -20,8 +20,8 @@ use crate::run::history::HISTORY_PAGE;
 /// Time after which a guard that was removed counts as given up.
 const PERIOD: Duration = Duration::from_hours(7 * 24);
 
-const DRAFT: &str =
-    "`firebreak init policy --context` drafts a new one, which needs `enforcement: Deny`";
+/// Unlike a new draft, it enforces at once, and replaces no policy that is left.
+const GUARD_ALL: &str = r#"guard every database with `echo '{"apiVersion":"firebreak.dev/v1alpha1","kind":"BlastRadiusPolicy","metadata":{"generateName":"databases-"},"spec":{"edition":2027,"protects":{"databases":["*"]}}}' | kubectl create --filename -`"#;
 
 pub(super) async fn recent_interventions(
     client: &DynamicClient,
@@ -74,6 +74,12 @@ pub(super) fn check(
     };
     let mut findings = Vec::new();
     for Intervention { time, user, object, ended_guards, .. } in interventions {
+        // The guard was back before the same object went again.
+        if interventions.iter().any(|later| {
+            later.object == *object && later.time > *time && later.ended_guards == *ended_guards
+        }) {
+            continue;
+        }
         let open: Vec<String> = ended_guards.iter().filter_map(still_open).collect();
         if !open.is_empty() {
             let message = format!(
@@ -81,7 +87,7 @@ pub(super) fn check(
                 time.0
             );
             findings.push(Check::Guards.finding(Status::Problem, message).details(open).fix(format!(
-                "apply {object} again as it was, or else {DRAFT}; if the change was meant, this ends {} after it",
+                "apply {object} again as it was, or else {GUARD_ALL}; if the change was meant, this ends {} after it",
                 format_duration(PERIOD)
             )));
         }
@@ -89,7 +95,24 @@ pub(super) fn check(
     if findings.is_empty() {
         findings.extend(by_kept_volumes(inventory, policies));
     }
+    findings.extend(unguarded_released_volumes(inventory, policies));
     findings
+}
+
+fn unguarded_released_volumes(inventory: &Inventory, policies: &PolicySet) -> Option<Finding> {
+    let kept = inventory.released_volumes().iter().filter(|volume| volume.is_kept);
+    let names = short_list(kept.map(|volume| volume.name.to_string()));
+    if names.is_empty() || policies.guards_deletions() {
+        return None;
+    }
+    let message = format!(
+        "no policy guards data, so the kept volumes {names} can be freed without a confirmation"
+    );
+    Some(
+        Check::Guards
+            .finding(Status::Warning, message)
+            .fix(format!("{GUARD_ALL}; `firebreak backups --volumes` says whose data they hold")),
+    )
 }
 
 /// Only a policy that guards data has volumes kept.
@@ -103,6 +126,6 @@ fn by_kept_volumes(inventory: &Inventory, policies: &PolicySet) -> Option<Findin
         .filter(|names| !names.is_empty())?;
     let message = format!("a policy has guarded the data of {names}, and none does now");
     Some(Check::Guards.finding(Status::Problem, message).fix(format!(
-        "apply that policy again, or else {DRAFT}; if it was meant to go, run what `firebreak backups --volumes -o wide` prints"
+        "apply that policy again, or else {GUARD_ALL}; if it was meant to go, run what `firebreak backups --volumes -o wide` prints"
     )))
 }

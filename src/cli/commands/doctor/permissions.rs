@@ -97,7 +97,8 @@ fn stops(observed: &Observation, granted: &Granted) -> Finding {
         return super::stops::check_dry_runs(observed);
     }
     let fix = "set the chart value rbac.stopChaos=true, or copy the ClusterRole and ClusterRoleBinding firebreak-stops from manifests/rbac.yaml into your own manifests";
-    let message = "an EmergencyStop denies new chaos, but firebreak cannot end all live chaos";
+    let message =
+        "an EmergencyStop would deny new chaos, but firebreak could not end all live chaos";
     let mut policies = observed.cluster.all(GROUP, POLICY);
     let finding = match policies
         .find(|policy| with_edition_defaults(policy).value()["spec"]["onBreach"] == "Abort")

@@ -13,7 +13,7 @@ use crate::server::process::webhook_configurations::RESTORE_COMMAND;
 
 /// A CA that expires sooner than this gets a warning.
 const MIN_CA_VALIDITY: SignedDuration = SignedDuration::from_hours(30 * 24);
-pub(super) const REINSTALL: &str = "apply your installation again the way you made it: `helm upgrade RELEASE CHART --reuse-values` in its namespace, your own manifests, or a GitOps sync";
+pub(super) const REINSTALL: &str = "apply your installation again the way you made it: `helm upgrade RELEASE CHART --reuse-values` in its namespace, your own manifests, or a GitOps sync; after `helm uninstall`, install it again (docs/install.md)";
 pub(super) const GET_CONFIGURATIONS: &str = "get validatingwebhookconfigurations";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
