@@ -9,9 +9,12 @@ use crate::model::inventory::{Inventory, Keeping, Need};
 /// Removes what ties an object to one life, so that it can be created again and is not collected as garbage.
 const DETACH: &str = r#"kubectl patch --local -f - --type merge -p '{"metadata":{"ownerReferences":null,"uid":null}}' -o json"#;
 
-/// Returns the name of the file into which a user saves what a database needs besides its volumes.
-pub(crate) fn saved_file(namespace: &str, name: &str) -> String {
-    shell_quote(&format!("{namespace}.{name}.saved.json"))
+/// Returns the name of the file into which a user saves what a database needs besides its volumes. It has the start
+/// of the database's UID, so that a successor of the same name does not overwrite the saved passwords.
+pub(crate) fn saved_file(namespace: &str, name: &str, uid: &str) -> String {
+    let start: String = uid.chars().take(8).collect();
+    let parts = [namespace, name, &start, "saved.json"];
+    shell_quote(&parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("."))
 }
 
 fn list(needs: &[Need]) -> String {
@@ -158,6 +161,8 @@ impl DataLoss<'_> {
         if needs().any(|need| need.kind == "ServiceAccount") {
             read = format!("({read}; {})", get("roles,rolebindings"));
         }
-        format!("(umask 077; {read} | {DETACH} >{})", saved_file(namespace, &self.group.name))
+        let uid = self.group.identity().map_or("", |identity| &identity.uid);
+        let file = saved_file(namespace, &self.group.name, uid);
+        format!("(umask 077; {read} | {DETACH} >{file})")
     }
 }

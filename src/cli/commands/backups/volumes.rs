@@ -17,6 +17,7 @@ use crate::base::shell::shell_quote;
 use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
+use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, NAMESPACE_LABEL, page, volume_ref};
@@ -222,7 +223,25 @@ impl BackupsArgs {
             let listing = Listing { args: self, volumes: &kept, flags: &flags };
             write_sanitized(out, |out| writeln!(out, "{}", listing.text()))?;
         }
+        self.mention_retained_volumes(&all);
         Ok(Outcome::from_counts(self.warn_of_reset_volumes(&all, &flags), 0))
+    }
+
+    /// Names the released volumes that stay by their own reclaim policy. They hold data too, but are not firebreak's.
+    fn mention_retained_volumes(&self, all: &[Object]) {
+        let retained = all.iter().filter(|volume| {
+            let spec = &volume.value()["spec"];
+            volume.value()["status"]["phase"] == "Released"
+                && spec["persistentVolumeReclaimPolicy"] == "Retain"
+                && volume.annotation(FIRST_POLICY).is_none()
+                && self.namespace.iter().all(|wanted| spec["claimRef"]["namespace"] == **wanted)
+        });
+        let names = short_list(retained.map(|volume| &volume.reference().name));
+        if !names.is_empty() && self.name.is_none() {
+            print_diagnostic(&format!(
+                "note: these released volumes stay too, by their own reclaim policy: {names}; `firebreak backups --deleted` lists the deleted databases"
+            ));
+        }
     }
 
     /// Names the volumes that firebreak retained and something has reset, and returns their number.

@@ -120,7 +120,7 @@ impl Undeleter<'_, '_> {
             let has_older_data =
                 record.volumes.iter().any(|own| brought_back.contains(&own.volume));
             let facts = [
-                Some(if position == 0 { "The first" } else { "A later one" }.to_owned()),
+                Some(if position == 0 { "Deleted first" } else { "Deleted later" }.to_owned()),
                 record.created_at.map(|time| format!("created at {:.0}", time.0)),
                 record.gone_at.map(|time| format!("deleted at {:.0}", time.0)),
                 lifetime.map(|lifetime| format!("after {}", format_age(lifetime))),

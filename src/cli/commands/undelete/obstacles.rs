@@ -59,7 +59,10 @@ impl Undeleter<'_, '_> {
         let mut lines = vec![
             "If you saved them as the denial of the deletion said, this creates them again:"
                 .to_owned(),
-            self.kubectl(&format!("create -f {}", saved_file(&record.namespace, &record.database))),
+            self.kubectl(&format!(
+                "create -f {}",
+                saved_file(&record.namespace, &record.database, &record.uid)
+            )),
             "Otherwise take them from Git or from your store of secrets. firebreak keeps no copy."
                 .to_owned(),
         ];
@@ -183,7 +186,7 @@ impl Undeleter<'_, '_> {
             lines.extend(self.how_to_get_the_namespace(record).await?);
             lines.push(self.kubectl(&format!(
                 "create -f {}",
-                saved_file(&record.namespace, &record.database)
+                saved_file(&record.namespace, &record.database, &record.uid)
             )));
         }
         Ok(lines)
