@@ -33,8 +33,8 @@ use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted
 const CLOCK_SKEW: Duration = Duration::from_mins(5);
 /// Longest pause of a replica's cache, after which it has the override.
 const CACHE_DELAY: Duration = Duration::from_secs(2);
-/// What printed commands and manuals have in place of a reason.
-const PLACEHOLDERS: [&str; 3] = ["TEXT", "REASON", "..."];
+/// What printed commands, manuals and people in a hurry have in place of a reason. Case is ignored.
+const PLACEHOLDERS: [&str; 6] = ["text", "reason", "...", "todo", "tbd", "xxx"];
 /// Number of databases that are named before an override is created.
 const MAX_LISTED: usize = 10;
 
