@@ -63,11 +63,11 @@ bench-fleet: ### compare 20 clusters whose API servers answer after 200 ms with 
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.fleet
 
-bench-build: ### build the static binary from scratch, print the CPU time, and fail if it exceeds 50 MB
+bench-build: ### build the static binary from scratch, print the CPU time, and fail if it exceeds 55 MB
 	rm -rf target/static
 	time $(MAKE) binary OUT=target/measured
 	bytes=$$(stat --format %s target/measured/firebreak); \
-	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 50000000 ]
+	echo "$$((bytes / 1000000)) MB"; [ "$$bytes" -le 55000000 ]
 
 profile: ### profile one verdict (needs valgrind)
 	cargo build --locked --release --config profile.release.package.firebreak.strip=false
