@@ -9681,6 +9681,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - list
   - watch
@@ -10825,6 +10826,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -11376,6 +11378,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - list
   - watch
@@ -11931,6 +11934,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -12512,6 +12516,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -13109,6 +13114,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -13832,6 +13838,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list

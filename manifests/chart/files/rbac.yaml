@@ -100,6 +100,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - list
   - watch
@@ -1244,6 +1245,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -1795,6 +1797,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - list
   - watch
@@ -2350,6 +2353,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -2931,6 +2935,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -3528,6 +3533,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list
@@ -4251,6 +4257,7 @@ rules:
   resources:
   - cephblockpools
   - cephclusters
+  - cephfilesystems
   verbs:
   - get
   - list

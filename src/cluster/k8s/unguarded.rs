@@ -37,7 +37,13 @@ pub(crate) const UNGUARDED: &[(&str, &[ResourceRow])] = &[
             ("VolumeSnapshotClass", "volumesnapshotclasses", Cluster),
         ],
     ),
-    ("ceph.rook.io", &[("CephBlockPool", "cephblockpools", Namespaced)]),
+    (
+        "ceph.rook.io",
+        &[
+            ("CephBlockPool", "cephblockpools", Namespaced),
+            ("CephFilesystem", "cephfilesystems", Namespaced),
+        ],
+    ),
     ("longhorn.io", &[("Replica", "replicas", Namespaced)]),
     // The webhook writes these while it handles a request, which must not trigger another admission
     // request.

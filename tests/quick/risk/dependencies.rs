@@ -151,6 +151,52 @@ fn ceph_pool_blocks_below_its_min_size() {
 }
 
 #[test]
+fn zone_takes_only_its_own_copies_of_a_ceph_pool() {
+    let pool = |per_zone: u32| {
+        let replicated = json!({"size": 6, "replicasPerFailureDomain": per_zone});
+        World::on_ceph(
+            &[0, 1, 2, 3, 4, 5],
+            &json!({"failureDomain": "zone", "replicated": replicated}),
+        )
+    };
+    assert_eq!(pool(2).reasons("Storage"), "");
+    assert_output(
+        &pool(2).run(&["--lose=node/n0,node/n3,node/n4"]),
+        1,
+        &["the Ceph pool db/blocks"],
+    );
+    // Three zones hold only three of the six copies, which is the minimum.
+    assert_eq!(pool(1).reasons("Storage"), "NodeLossTakesStorage ZoneLossTakesStorage");
+}
+
+#[test]
+fn cephfs_needs_both_of_its_pools_and_a_server_for_each_rank() {
+    let on_cephfs = |[metadata, data]: [u32; 2], ranks: u32, server_nodes: &[usize]| {
+        let mut world = World::with_zones(&[0, 1, 2, 0, 1, 2]);
+        world.postgres("pg", &[0, 1, 2]);
+        let csi = json!({"driver": "db.cephfs.csi.ceph.com", "volumeAttributes": {"clusterID": "db", "fsName": "files"}});
+        for member in ["pg-0", "pg-1", "pg-2"] {
+            world.store(member, &csi);
+        }
+        world.labelled("osd", &[3, 4, 5], &json!({"app": "rook-ceph-osd"}));
+        world.labelled(
+            "mds",
+            server_nodes,
+            &json!({"app": "rook-ceph-mds", "rook_file_system": "files"}),
+        );
+        let spec = json!({"metadataPool": {"replicated": {"size": metadata}},
+            "dataPools": [{"replicated": {"size": data}}], "metadataServer": {"activeCount": ranks}});
+        world.add("ceph.rook.io/v1", "CephFilesystem", "files", json!({"spec": spec}));
+        world.run(&["--lose=node/n3"])
+    };
+    assert_output(&on_cephfs([3, 3], 1, &[3, 4]), 0, &["Yes"]);
+    assert_output(&on_cephfs([1, 3], 1, &[3, 4]), 1, &["the Ceph pool db/files-metadata"]);
+    assert_output(&on_cephfs([3, 1], 1, &[3, 4]), 1, &["the Ceph pool db/files-data0"]);
+    assert_output(&on_cephfs([3, 3], 1, &[3, 3]), 1, &["the CephFS db/files"]);
+    assert_output(&on_cephfs([3, 3], 2, &[3, 4]), 1, &["the CephFS db/files"]);
+}
+
+#[test]
 fn longhorn_volume_needs_one_healthy_replica_and_unread_ones_are_unknown() {
     let mut world = World::with_postgres(&[0]);
     world.store("pg-0", &json!({"driver": "driver.longhorn.io", "volumeHandle": "volume"}));

@@ -109,6 +109,7 @@ kinds! {
     JOB = ("batch", "Job"), Unbounded, "groups pods by workload";
     CEPH_POOL = ("ceph.rook.io", "CephBlockPool"), Nothing, "shows how many failures the volumes in Ceph survive";
     CEPH_CLUSTER = ("ceph.rook.io", "CephCluster"), Nothing, "shows the health and the number of monitors of Ceph";
+    CEPH_FILESYSTEM = ("ceph.rook.io", "CephFilesystem"), Nothing, "shows how many failures the volumes in CephFS survive";
     BACKUP_DEFAULTS = ("firebreak.dev", "BackupDefaults"), Nothing, "specifies the default backups of databases";
     POLICY = ("firebreak.dev", "BlastRadiusPolicy"), Unbounded, "defines limits and rules";
     PROFILE = ("firebreak.dev", "DatabaseProfile"), Unbounded, "declares the members, leader and quorum of databases";

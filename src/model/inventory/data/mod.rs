@@ -10,4 +10,5 @@ pub(super) mod index;
 pub(super) mod departed;
 pub(super) mod predecessor;
 pub(super) mod dependencies;
+mod ceph_pool;
 pub(super) mod storage;

@@ -5,10 +5,13 @@ use std::sync::Arc;
 
 use serde_json::Value;
 
+use super::ceph_pool::{NamedPool, Pool, block_pool, filesystem_pools};
 use super::dependencies::{Dependencies, Dependency, DependencyRole, Part};
 use crate::base::object::Object;
 use crate::base::selector::{LabelSelector, Requirement};
-use crate::model::inventory::cache::kinds::{CEPH_CLUSTER, CEPH_POOL, Kind, LONGHORN_REPLICA};
+use crate::model::inventory::cache::kinds::{
+    CEPH_CLUSTER, CEPH_FILESYSTEM, CEPH_POOL, Kind, LONGHORN_REPLICA,
+};
 use crate::model::inventory::cache::store::Store;
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::objects::lenient::{count, text};
@@ -21,8 +24,15 @@ const CEPH_DRIVERS: [&str; 2] = [".rbd.csi.ceph.com", ".cephfs.csi.ceph.com"];
 /// The storage system behind a PersistentVolume.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::model::inventory) enum Backend {
-    Ceph { namespace: SharedStr, pool: SharedStr },
-    Longhorn { volume: SharedStr },
+    /// `filesystem` is empty for a block volume.
+    Ceph {
+        namespace: SharedStr,
+        pool: SharedStr,
+        filesystem: SharedStr,
+    },
+    Longhorn {
+        volume: SharedStr,
+    },
 }
 
 impl Backend {
@@ -38,62 +48,19 @@ impl Backend {
             namespace: attributes["clusterID"].as_str().unwrap_or(operator).into(),
             // With a `dataPool`, the other has only the metadata.
             pool: attributes["dataPool"].as_str().unwrap_or(text(attributes, "/pool")).into(),
+            filesystem: text(attributes, "/fsName").into(),
         })
     }
 }
 
-/// How a Ceph pool spreads its data.
-struct Pool<'w> {
-    copies: usize,
-    /// The number of copies below which it blocks reads and writes.
-    min_copies: usize,
-    failure_domain: &'w str,
-    device_class: &'w str,
-}
-
-impl<'w> Pool<'w> {
-    /// Reads the spec of a CephBlockPool. What it omits is as by default in Rook and Ceph.
-    fn read(spec: &'w Value) -> Self {
-        let number = |pointer| count(spec, pointer).filter(|number| *number > 0);
-        let chunks = number("/erasureCoded/dataChunks").zip(number("/erasureCoded/codingChunks"));
-        let replicas = number("/replicated/size").unwrap_or(3);
-        let copies = chunks.map_or(replicas, |(data, coding)| data.saturating_add(coding));
-        let by_default = chunks.map_or(replicas - replicas / 2, |(data, coding)| {
-            data.saturating_add(u32::from(coding > 1))
-        });
-        Self {
-            copies: copies as usize,
-            min_copies: number("/parameters/min_size").unwrap_or(by_default) as usize,
-            failure_domain: spec["failureDomain"]
-                .as_str()
-                .filter(|name| !name.is_empty())
-                .unwrap_or("host"),
-            device_class: text(spec, "/deviceClass"),
-        }
-    }
-
-    /// Returns the failure domain of an OSD. One on a portable volume is a host of its own.
-    fn domain_of<'p>(&self, osd: &'p Pod, inventory: &'p Inventory) -> &'p str {
-        let of_node = || {
-            let node = inventory.node(osd.node?);
-            match self.failure_domain {
-                "osd" => Some(osd.name.as_str()),
-                "zone" => Some(node.zone.as_str()).filter(|zone| !zone.is_empty()),
-                _ => Some(node.name.as_str()),
-            }
-        };
-        let labelled = osd.labels.get(&format!("topology-location-{}", self.failure_domain));
-        labelled.or_else(of_node).or(osd.labels.get("failure-domain")).unwrap_or(&osd.name)
-    }
-}
-
-/// The labels of the pods in which Ceph and Longhorn keep their copies.
+/// The labels of the pods in which Ceph and Longhorn keep and serve their copies.
 const OSD: (&str, &str) = ("app", "rook-ceph-osd");
+const METADATA_SERVER: (&str, &str) = ("app", "rook-ceph-mds");
 const INSTANCE_MANAGER: (&str, &str) = ("longhorn.io/component", "instance-manager");
 
 /// Whether a pod may be a part of a storage system.
 pub(super) fn serves_volumes(pod: &Pod, inventory: &Inventory) -> bool {
-    [OSD, INSTANCE_MANAGER].iter().any(|(key, value)| pod.label(key) == *value)
+    [OSD, METADATA_SERVER, INSTANCE_MANAGER].iter().any(|(key, value)| pod.label(key) == *value)
         || inventory
             .group(pod.group)
             .database
@@ -106,7 +73,8 @@ pub(super) fn serves_volumes(pod: &Pod, inventory: &Inventory) -> bool {
 pub(in crate::model::inventory) struct StorageObjects(BTreeMap<Kind, Vec<Arc<Object>>>);
 
 impl StorageObjects {
-    pub(crate) const KINDS: [Kind; 3] = [CEPH_CLUSTER, CEPH_POOL, LONGHORN_REPLICA];
+    pub(crate) const KINDS: [Kind; 4] =
+        [CEPH_CLUSTER, CEPH_FILESYSTEM, CEPH_POOL, LONGHORN_REPLICA];
 
     pub(crate) fn of(store: &Store) -> Self {
         Self(
@@ -122,6 +90,27 @@ impl StorageObjects {
 
     fn in_namespace(&self, kind: Kind, name: &str) -> impl Iterator<Item = &Object> {
         self.all(kind).filter(move |object| namespace(object) == name)
+    }
+
+    fn pools(&self, namespace: &str) -> impl Iterator<Item = NamedPool<'_>> {
+        let of_blocks = self.in_namespace(CEPH_POOL, namespace).map(block_pool);
+        of_blocks.chain(self.in_namespace(CEPH_FILESYSTEM, namespace).flat_map(filesystem_pools))
+    }
+
+    fn filesystem(&self, namespace: &str, name: &str) -> Option<&Object> {
+        self.in_namespace(CEPH_FILESYSTEM, namespace).find(|own| own.reference().name == name)
+    }
+
+    /// Returns the names of the pools that a volume needs. One in CephFS that names none is in the first data pool.
+    fn pools_of_volume(&self, namespace: &str, pool: &str, filesystem: &str) -> Vec<String> {
+        let pools = self.filesystem(namespace, filesystem).map(filesystem_pools);
+        let mut names = pools.into_iter().flatten().map(|(name, _)| name);
+        let metadata = names.next();
+        let data = match names.next() {
+            Some(first) if pool.is_empty() => first,
+            _ => pool.to_owned(),
+        };
+        [data].into_iter().chain(metadata).collect()
     }
 }
 
@@ -156,9 +145,15 @@ impl<'a> Storage<'a> {
             for claim in inventory.pod(*member).claims.iter() {
                 let volume = inventory.bound_volume(&group.namespace, claim);
                 match volume.and_then(|volume| volume.backend.as_deref()) {
-                    Some(Backend::Ceph { namespace, pool }) => {
-                        let key = format!("pool {namespace}/{pool}");
-                        found.link(id, Some(*member), key, || self.pool(namespace, pool));
+                    Some(Backend::Ceph { namespace, pool, filesystem }) => {
+                        for pool in self.objects.pools_of_volume(namespace, pool, filesystem) {
+                            let key = format!("pool {namespace}/{pool}");
+                            found.link(id, Some(*member), key, || self.pool(namespace, &pool));
+                        }
+                        let key = format!("metadata servers {namespace}/{filesystem}");
+                        found.link(id, Some(*member), key, || {
+                            self.metadata_servers(namespace, filesystem)
+                        });
                         let key = format!("monitors {namespace}");
                         found.link(id, Some(*member), key, || self.monitors(namespace));
                     }
@@ -175,21 +170,21 @@ impl<'a> Storage<'a> {
 
     fn add_pools(&self, id: GroupId, member: PodId, found: &mut Dependencies) {
         let namespace = &self.inventory.group(id).namespace;
-        let mut pools: Vec<&str> =
-            self.objects.in_namespace(CEPH_POOL, namespace).map(pool_name).collect();
-        pools.extend(pools.is_empty().then_some(""));
+        let mut pools: Vec<String> = self.objects.pools(namespace).map(|(name, _)| name).collect();
+        if pools.is_empty() {
+            pools.push(String::new());
+        }
         for pool in pools {
             let key = format!("pool {namespace}/{pool}");
-            found.link(id, Some(member), key, || self.pool(namespace, pool));
+            found.link(id, Some(member), key, || self.pool(namespace, &pool));
         }
     }
 
     /// Returns `None` for a Ceph whose OSDs are outside the cluster.
     fn pool(&self, namespace: &str, name: &str) -> Option<Dependency> {
         let inventory = self.inventory;
-        let object =
-            self.objects.in_namespace(CEPH_POOL, namespace).find(|own| pool_name(own) == name);
-        let pool = Pool::read(object.map_or(&Value::Null, |object| &object.value()["spec"]));
+        let spec = self.objects.pools(namespace).find(|(own, _)| own == name).map(|(_, spec)| spec);
+        let pool = Pool::read(spec.unwrap_or(&Value::Null));
         let cluster = self.objects.in_namespace(CEPH_CLUSTER, namespace).next();
         let health = cluster.map_or("", |cluster| text(cluster.value(), "/status/ceph/health"));
         let labels = LabelSelector { requirements: vec![Requirement::equals(OSD.0, OSD.1)] };
@@ -204,11 +199,9 @@ impl<'a> Storage<'a> {
             }
         }
         domains.first_key_value()?;
-        // Some of the data has a copy in each of the domains that fail.
-        let spare = pool.copies.min(domains.len()).saturating_sub(pool.min_copies);
         Some(Dependency {
             role: DependencyRole::Storage,
-            name: match object {
+            name: match spec {
                 Some(_) => format!("the Ceph pool {namespace}/{name}"),
                 None => {
                     format!("Ceph in {namespace} (assumed to keep 3 copies on different hosts)")
@@ -218,10 +211,34 @@ impl<'a> Storage<'a> {
                 "osd" => "OSDs".to_owned(),
                 domain => format!("{domain}s with all their OSDs"),
             },
-            needs: domains.len() - spare,
+            needs: domains.len() - pool.spare_domains(domains.len()),
             parts: domains.into_values().collect(),
             failure: (health == "HEALTH_ERR").then(|| "it reports HEALTH_ERR".to_owned()),
             remedy: "keep three copies in the pool, with OSDs in three failure domains that share no node or zone; Ceph moves data when either changes",
+            databases: Vec::new(),
+        })
+    }
+
+    /// Each rank needs a server of its own. A standby takes over the rank of one that fails.
+    fn metadata_servers(&self, namespace: &str, filesystem: &str) -> Option<Dependency> {
+        let requirements = vec![
+            Requirement::equals(METADATA_SERVER.0, METADATA_SERVER.1),
+            Requirement::equals("rook_file_system", filesystem),
+        ];
+        let labels = LabelSelector { requirements };
+        let pods = self.inventory.pods_matching(namespace, &labels).into_iter();
+        let parts: Vec<Part> = pods.map(|pod| Part { pods: vec![pod], node: None }).collect();
+        parts.first()?;
+        let ranks = self.objects.filesystem(namespace, filesystem);
+        let ranks = ranks.and_then(|own| count(own.value(), "/spec/metadataServer/activeCount"));
+        Some(Dependency {
+            role: DependencyRole::Storage,
+            name: format!("the CephFS {namespace}/{filesystem}"),
+            noun: "metadata servers".to_owned(),
+            parts,
+            needs: ranks.unwrap_or(1).max(1) as usize,
+            failure: None,
+            remedy: "set `spec.metadataServer.activeStandby: true` in the CephFilesystem, and keep the servers apart with an anti-affinity in `spec.metadataServer.placement`",
             databases: Vec::new(),
         })
     }
@@ -290,8 +307,4 @@ impl<'a> Storage<'a> {
             }
         }
     }
-}
-
-fn pool_name(pool: &Object) -> &str {
-    pool.value()["spec"]["name"].as_str().unwrap_or(&pool.reference().name)
 }
