@@ -19,7 +19,9 @@ spec:
     apiVersion: batch/v1
     kind: Job
     metadata:
-      annotations: {firebreak.dev/takes-down: Pod}
+      annotations:
+        firebreak.dev/takes-down: Pod
+        firebreak.dev/undo: none
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

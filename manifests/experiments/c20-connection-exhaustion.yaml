@@ -1,4 +1,4 @@
-# The Job refuses your application's new connections too.
+# Your application gets no new connection either, for the whole fault.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -17,6 +17,9 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
+    metadata:
+      annotations:
+        firebreak.dev/undo: none
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

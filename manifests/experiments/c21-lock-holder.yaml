@@ -1,4 +1,4 @@
-# The Job locks only the probe's own table, so the probe's sessions are the ones that wait.
+# The Job locks only the probe's own table, so the run's downtime is that of the probe. Other clients go on.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -17,6 +17,9 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
+    metadata:
+      annotations:
+        firebreak.dev/undo: none
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 120

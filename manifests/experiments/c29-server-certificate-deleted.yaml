@@ -16,6 +16,10 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
+    metadata:
+      annotations:
+        firebreak.dev/undo: until kubectl get secret "$SECRET"; do sleep 2; done
+        firebreak.dev/repair: start the operator, which creates the Secret $(SECRET) again
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180
@@ -35,7 +39,6 @@ spec:
                   kubectl delete secret "$SECRET" --wait=false
                   touch /tmp/injected
                   sleep "$DURATION"
-                  kubectl get secret "$SECRET"
               env:
                 - {name: DURATION, value: '60'}
                 - {name: SECRET, value: pg-eu-server}

@@ -1,4 +1,6 @@
-# The Job sets a random password, and restores the original one when it ends or is aborted.
+# The Job sets a random password. A client that has read the password once, or that reads the key `uri`, is locked out for
+# the whole fault, and the run's downtime does not show that. The original password waits in the Secret, under
+# `original-password`.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -17,6 +19,14 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
+    metadata:
+      annotations:
+        firebreak.dev/undo: |
+          saved=$(kubectl get secret "$SECRET" --output 'jsonpath={.data.original-password}')
+          [ -z "$saved" ] || kubectl patch secret "$SECRET" --type json --patch '[{"op": "move", "from": "/data/original-password", "path": "/data/password"}]'
+        firebreak.dev/repair: >-
+          kubectl patch secret $(SECRET) --namespace $(FIREBREAK_NAMESPACE) --type json
+          --patch '[{"op": "move", "from": "/data/original-password", "path": "/data/password"}]'
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180
@@ -30,13 +40,14 @@ spec:
               command: [/bin/sh, -ec]
               args:
                 - |
-                  set_password() {
-                    kubectl patch secret "$SECRET" --type merge --patch "{\"data\": {\"password\": \"$1\"}}"
-                  }
+                  # A saved password is that of an earlier run, and must not be overwritten.
+                  [ -z "$(kubectl get secret "$SECRET" --output 'jsonpath={.data.original-password}')" ]
                   original=$(kubectl get secret "$SECRET" --output 'jsonpath={.data.password}')
-                  trap 'set_password "$original"' EXIT
+                  random=$(head -c 24 /dev/urandom | base64 | tr -d '\n' | base64)
+                  set_data() { kubectl patch secret "$SECRET" --type merge --patch "{\"data\": {\"password\": \"$1\", \"original-password\": $2}}"; }
+                  trap 'set_data "$original" null' EXIT
                   trap 'exit 1' TERM
-                  set_password "$(head -c 24 /dev/urandom | base64 | tr -d '\n' | base64)"
+                  set_data "$random" "\"$original\""
                   touch /tmp/injected
                   sleep "$DURATION" &
                   wait

@@ -21,7 +21,11 @@ spec:
     apiVersion: batch/v1
     kind: Job
     metadata:
-      annotations: {firebreak.dev/replica-cluster: pg-us}
+      annotations:
+        firebreak.dev/replica-cluster: pg-us
+        firebreak.dev/repair: >-
+          give both Clusters the same spec.replica.primary, point the Service at that one, and only then remove the annotation
+          cnpg.io/fencedInstances; see docs/guides/region-drills.md
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 1800

@@ -18,6 +18,9 @@ spec:
   template:
     apiVersion: batch/v1
     kind: Job
+    metadata:
+      annotations:
+        firebreak.dev/undo: none
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

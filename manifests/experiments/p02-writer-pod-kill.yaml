@@ -23,7 +23,7 @@ spec:
       mode: one
       selector:
         pods:
-          percona: [cluster1-pxc-0]
+          percona: [cluster1-pxc-0, cluster1-pxc-1, cluster1-pxc-2]
   suspend: true
   approval: Required
   backup: {before: IfStale, maxAge: 24h}

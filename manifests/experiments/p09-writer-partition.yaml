@@ -22,7 +22,7 @@ spec:
       mode: one
       selector:
         pods:
-          percona: [cluster1-pxc-0]
+          percona: [cluster1-pxc-0, cluster1-pxc-1, cluster1-pxc-2]
       direction: both
       target:
         mode: all

@@ -30,7 +30,7 @@ spec:
               env:
                 - {name: TOTAL_CHAOS_DURATION, value: '60'}
                 - {name: NETWORK_PACKET_LOSS_PERCENTAGE, value: '10'}
-                - {name: TARGET_PODS, value: cluster1-pxc-2}
+                - {name: TARGET_PODS, value: cluster1-pxc-1}
   suspend: true
   safety:
     minHealthy: 2

@@ -19,7 +19,9 @@ spec:
     apiVersion: batch/v1
     kind: Job
     metadata:
-      annotations: {firebreak.dev/takes-down: Node}
+      annotations:
+        firebreak.dev/takes-down: Node
+        firebreak.dev/repair: log in to the node $(FIREBREAK_NODE), and run `pkill -CONT kubelet`
     spec:
       backoffLimit: 0
       activeDeadlineSeconds: 180

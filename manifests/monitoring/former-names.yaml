@@ -3,12 +3,16 @@
 groups:
   - name: firebreak-former-names
     rules:
-      # Open runs, by phase.
+      # Open runs by phase, and experiments by the outcome of their last run.
       - record: chaos_experiment_status
         expr: |
           sum by (experiment_type, status) (label_replace(label_replace(
             max by (fault, run, phase) (firebreak_run_phase),
             "experiment_type", "$1", "fault", "(.*)"), "status", "$1", "phase", "(.*)"))
+          or
+          count by (experiment_type, status) (label_replace(label_replace(
+            max by (namespace, experiment, fault, outcome) (firebreak_last_run_timestamp_seconds),
+            "experiment_type", "$1", "fault", "(.*)"), "status", "$1", "outcome", "(.*)"))
       # Mean run duration over the last day.
       - record: chaos_experiment_duration_seconds
         expr: |
@@ -23,8 +27,9 @@ groups:
             "app", "$1", "database", ".*/(.*)"), "scenario", "$1", "experiment", "(.*)"))
       - record: chaos_pod_kill_failures_total
         expr: |
-          sum by (namespace) (
-            firebreak_injections_total{fault=~"PodKill|PodFailure|ContainerKill", outcome!="Confirmed"})
+          sum by (namespace, pod_name) (label_replace(
+            firebreak_missed_targets_total{fault=~"PodKill|PodFailure|ContainerKill"},
+            "pod_name", "$1", "target", "(.*)"))
       - record: chaos_network_partitions_created_total
         expr: |
           sum by (scenario, partition_type) (label_replace(label_replace(
@@ -43,10 +48,12 @@ groups:
         expr: |
           min by (service) (label_replace(
             firebreak_probe_success{fault=~".+Stress"}, "service", "$1", "database", ".*/(.*)"))
+      # A partition is the failure of a dependency if its experiment is named so.
       - record: chaos_dependency_failures_created_total
         expr: |
           sum by (scenario, failure_type) (label_replace(label_replace(
-            firebreak_injections_total{fault=~"Dns.+|HttpFault", outcome="Confirmed"},
+            firebreak_injections_total{fault=~"Dns.+|HttpFault", outcome="Confirmed"}
+              or firebreak_injections_total{experiment=~".*dependency.*", outcome="Confirmed"},
             "scenario", "$1", "experiment", "(.*)"), "failure_type", "$1", "fault", "(.*)"))
       - record: chaos_fallback_verification_status
         expr: |

@@ -137,13 +137,17 @@ spec:
           # A fault is stuck if it is still active two minutes after firebreak tried to end it.
           expr: |
             max by (namespace, experiment, database) (firebreak_cleanup_stuck) > 0
+            or
+            max by (namespace, experiment, database) (
+              firebreak_last_run_timestamp_seconds{reason="FaultMayRemain"}
+            ) > time() - 86400
           labels:
             severity: critical
           annotations:
             summary: "Failed to revert the fault of {{ $labels.experiment }} on {{ $labels.database }}"
             description: >-
-              A fault of {{ $labels.namespace }}/{{ $labels.experiment }} is still active after firebreak tried to end it.
-              firebreak keeps retrying, and starts no other experiment on {{ $labels.database }} until it succeeds.
+              A fault of {{ $labels.namespace }}/{{ $labels.experiment }} may still be active after firebreak tried to end it.
+              No other experiment starts on {{ $labels.database }} until that is resolved.
             runbook_url: docs/runbook/FirebreakRevertFailed.md
         - alert: FirebreakOrphans
           expr: |

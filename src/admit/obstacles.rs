@@ -30,6 +30,7 @@ pub(crate) enum ObstacleKind {
     PrimaryUnknown,
     EvictionRefused,
     FaultCannotWork,
+    ToolMissing,
     /// The controller would skip each run for this reason.
     Targeting(TargetingErrorReason),
 }
@@ -46,6 +47,7 @@ impl ObstacleKind {
             Self::PrimaryUnknown => "PrimaryUnknown",
             Self::EvictionRefused => "EvictionRefused",
             Self::FaultCannotWork => "FaultCannotWork",
+            Self::ToolMissing => "ToolMissing",
             Self::Targeting(reason) => reason.name(),
         }
     }
@@ -69,6 +71,26 @@ impl From<TargetingError> for Obstacle {
 
 /// Returns the obstacles to the runs of an experiment, other than policies.
 pub(crate) fn obstacles(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Vec<Obstacle> {
+    let mut found = Vec::from_iter(missing_tool(sanctioned, inventory));
+    found.extend(of_fault_and_target(sanctioned, inventory));
+    found
+}
+
+/// Returns an obstacle if the cluster lacks the chaos tool that would inject the fault.
+pub(crate) fn missing_tool(
+    sanctioned: &CompiledExperiment,
+    inventory: &Inventory,
+) -> Option<Obstacle> {
+    let template = sanctioned.template.as_ref()?.reference();
+    let tool = inventory.missing_tool(&template.group)?;
+    let message = format!(
+        "{tool} is not installed, and only it can inject a {}; install it, or replace spec.template with a fault in spec.native",
+        template.kind
+    );
+    Some(Obstacle::new(ObstacleKind::ToolMissing, message))
+}
+
+fn of_fault_and_target(sanctioned: &CompiledExperiment, inventory: &Inventory) -> Vec<Obstacle> {
     if let Some(obstacle) = unbounded_template(sanctioned, inventory) {
         return vec![obstacle];
     }

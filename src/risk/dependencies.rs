@@ -178,7 +178,7 @@ impl<'i> Subject<'i> {
     /// Returns the members that writes go to, as far as they are known.
     pub(super) fn writers(&self) -> &'i [PodId] {
         match (&self.database.writer, self.database.replication.sole_writer) {
-            (Writer::Any { probable }, Some(SoleWriter::Routed)) => probable.as_slice(),
+            (Writer::Any { .. }, Some(SoleWriter::Routed)) => self.database.routed_writers(),
             _ => self.primaries(),
         }
     }

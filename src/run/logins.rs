@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::restore::warnings::may_read_secret;
-use super::sql_endpoint::{CaSource, SqlEndpoint};
+use super::sql_endpoint::{CA_SEPARATOR, CaSource, SqlEndpoint, other_proxy_host};
 use super::target;
 use crate::api::experiment::probe::{ProbeSpec, SqlProbeMode, SqlSpec, SqlTlsMode};
 use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
@@ -54,29 +54,26 @@ pub(crate) fn fill(spec: &mut SanctionedExperimentSpec, namespace: &str, names: 
     let probes = lists.into_iter().flatten().filter_map(|probe| probe.sql.as_mut());
     for sql in probes {
         fill_login(sql, &database, namespace, names);
-        fill_proxy(sql, &database, namespace, names);
+        fill_server(sql, &database, namespace, names);
     }
     if let Some(drill) = spec.native.as_mut().and_then(|native| native.restore.as_mut()) {
         fill_login(drill.sql.get_or_insert_default(), &database, namespace, names);
     }
 }
 
-fn fill_proxy(sql: &mut SqlSpec, database: &SubjectSpec, namespace: &str, names: &LoginNames) {
-    let Some(proxy) = names.proxy.filter(|_| sql.host.is_empty()) else {
-        return;
-    };
+fn fill_server(sql: &mut SqlSpec, database: &SubjectSpec, namespace: &str, names: &LoginNames) {
     let Ok(default) = SqlEndpoint::resolve(sql, Some(database), namespace) else {
         return;
     };
-    let name = &database.name;
-    sql.host = format!(
-        "{name}{}.{}.svc",
-        proxy.service,
-        database.namespace.as_deref().unwrap_or(namespace)
-    );
-    sql.server_name = Some(default.server_name);
-    if matches!(default.login.ca, CaSource::Operator(_)) {
-        sql.ca_secret = Some(format!("{name}{}", proxy.ca_secret));
+    if names.has_other_proxy
+        && sql.host.is_empty()
+        && let Some(host) = other_proxy_host(database, namespace)
+    {
+        sql.host = host;
+        sql.server_name = Some(default.server_name);
+    }
+    if matches!(default.login.ca, CaSource::Operator(_)) && !names.ca_secrets.is_empty() {
+        sql.ca_secret = Some(names.ca_secrets.join(CA_SEPARATOR));
     }
 }
 
@@ -196,8 +193,7 @@ mod tests {
     use super::*;
     use crate::model::inventory::Origin;
 
-    /// Returns the database, the Secret and its key of the password that a default probe uses.
-    fn login(api_version: &str, kind: &str, spec: &Value) -> [String; 3] {
+    fn default_endpoint(api_version: &str, kind: &str, spec: &Value) -> SqlEndpoint {
         let resource = json!({"apiVersion": api_version, "kind": kind, "spec": spec,
             "metadata": {"name": "orders", "namespace": "shop"}});
         let inventory =
@@ -207,7 +203,32 @@ mod tests {
         let filled =
             with_real_names(&serde_json::from_value(experiment).unwrap(), "shop", &inventory);
         let sql = filled.safety.probes[0].sql.as_ref().unwrap();
-        let endpoint = SqlEndpoint::resolve(sql, filled.database.as_ref(), "shop").unwrap();
+        SqlEndpoint::resolve(sql, filled.database.as_ref(), "shop").unwrap()
+    }
+
+    #[test]
+    fn probe_behind_proxysql_trusts_the_cas_of_the_proxy_and_of_the_members() {
+        let enabled = json!({"enabled": true});
+        for (spec, expected) in [
+            (json!({"proxysql": enabled}), ["orders-ssl-internal", "orders-ssl"]),
+            (
+                json!({"proxysql": enabled, "sslSecretName": "outer"}),
+                ["orders-ssl-internal", "outer"],
+            ),
+            (
+                json!({"proxysql": enabled, "sslInternalSecretName": "inner"}),
+                ["inner", "orders-ssl"],
+            ),
+        ] {
+            let endpoint = default_endpoint("pxc.percona.com/v1", "PerconaXtraDBCluster", &spec);
+            assert_eq!(endpoint.host, "orders-proxysql.shop.svc");
+            assert_eq!(endpoint.login.ca, CaSource::Operator(expected.map(str::to_owned).into()));
+        }
+    }
+
+    /// Returns the database, the Secret and its key of the password that a default probe uses.
+    fn login(api_version: &str, kind: &str, spec: &Value) -> [String; 3] {
+        let endpoint = default_endpoint(api_version, kind, spec);
         let user = endpoint.login.username.unwrap_or(endpoint.login.username_key);
         [
             endpoint.database,

@@ -24,6 +24,7 @@ pub(crate) mod restore;
 pub mod sanctioned;
 pub(crate) mod target;
 pub(crate) mod logins;
+pub(crate) mod job_undo;
 pub(crate) mod forecast;
 pub(crate) mod selection;
 pub(crate) mod unrelated_failures;

@@ -10,6 +10,9 @@ pub(crate) const USERNAME_KEY: &str = "username";
 pub(crate) const PASSWORD_KEY: &str = "password";
 pub(crate) const CA_KEY: &str = "ca.crt";
 
+/// Joins the names of an operator's CA Secrets in the `caSecret` of a probe. No name of a Secret has it.
+pub(super) const CA_SEPARATOR: &str = ",";
+
 /// Ports of poolers and proxies, on which members do not listen: Patroni's HAProxy, PgBouncer,
 /// Pgpool-II, the HAProxy of the Percona operators, MaxScale, ProxySQL and MySQL Router.
 const PROXY_PORTS: [u16; 10] = [5000, 5001, 6432, 9999, 3307, 3309, 4006, 6033, 6446, 6447];
@@ -27,6 +30,8 @@ pub(crate) struct SqlEndpoint {
     /// Name that the certificate must have.
     pub(crate) server_name: String,
     pub(crate) login: SqlLogin,
+    /// Whether it is the operator's own address for writes, and not one that may lead to a replica.
+    pub(crate) leads_to_writer: bool,
 }
 
 /// Locations of the credentials and the CA.
@@ -46,7 +51,7 @@ pub(crate) struct SqlLogin {
 pub(crate) enum CaSource {
     /// The credentials Secret, or else the public CAs.
     Credentials,
-    /// The credentials Secret, or else the first of these Secrets of the operator that exists.
+    /// The credentials Secret, or else all of these Secrets of the operator that exist.
     Operator(Vec<String>),
     /// This ConfigMap or Secret.
     Named(String),
@@ -89,18 +94,26 @@ impl<'a> Defaults<'a> {
         named.replace("{namespace}", self.namespace)
     }
 
-    fn host(&self) -> String {
-        let service = self.expand(self.operator.service);
-        format!("{service}.{}.svc", self.namespace)
+    fn host_of(&self, service: &str) -> String {
+        format!("{}.{}.svc", self.expand(service), self.namespace)
     }
 
-    /// Whether `host` is a name of the operator's Service, with or without the cluster's domain.
+    /// Whether `host` is a name of one of the operator's Services, with or without the cluster's domain.
     fn is_service(&self, host: &str) -> bool {
-        let full = self.host();
-        let rest = host.strip_prefix(&full);
-        rest.is_some_and(|it| it.is_empty() || it.starts_with('.'))
-            || full.strip_suffix(".svc") == Some(host)
+        let services = [Some(self.operator.service), self.operator.other_service];
+        services.into_iter().flatten().any(|service| {
+            let full = self.host_of(service);
+            let rest = host.strip_prefix(&full);
+            rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+                || full.strip_suffix(".svc") == Some(host)
+        })
     }
+}
+
+/// Returns the host of the proxy that a database's resource can enable in place of the default one.
+pub(super) fn other_proxy_host(database: &SubjectSpec, namespace: &str) -> Option<String> {
+    let defaults = Defaults::of(database, namespace)?;
+    Some(defaults.host_of(defaults.operator.other_service?))
 }
 
 impl SqlEndpoint {
@@ -125,7 +138,7 @@ impl SqlEndpoint {
         };
         let direct_port = spec.port.filter(|it| !PROXY_PORTS.contains(it));
         let member_port = spec.member_port.or(direct_port).unwrap_or(standard_port);
-        let host = or_default(&spec.host, defaults.map(Defaults::host));
+        let host = or_default(&spec.host, defaults.map(|it| it.host_of(it.operator.service)));
         let default_name = defaults
             .filter(|_| spec.host.is_empty())
             .and_then(|it| Some(it.expand(it.operator.server_name?)));
@@ -139,6 +152,8 @@ impl SqlEndpoint {
             tls: spec.tls,
             server_name: server_name.unwrap_or_else(|| host.clone()),
             login: login(spec, &host, defaults.filter(|it| it.namespace == namespace)),
+            leads_to_writer: defaults.is_some_and(|defaults| defaults.is_service(&host))
+                && spec.port.is_none_or(|port| port == standard_port),
             host,
         })
     }
@@ -164,6 +179,11 @@ fn login(spec: &SqlSpec, host: &str, defaults: Option<&Defaults<'_>>) -> SqlLogi
     let secret = default_login.map(|it| it.expand(it.operator.secret));
     let ca = match (&spec.ca_secret, defaults) {
         _ if spec.tls != SqlTlsMode::Verify => CaSource::Credentials,
+        (Some(names), Some(defaults))
+            if names.contains(CA_SEPARATOR) && defaults.is_service(host) =>
+        {
+            CaSource::Operator(names.split(CA_SEPARATOR).map(str::to_owned).collect())
+        }
         (Some(name), _) => CaSource::Named(name.clone()),
         (None, Some(it)) if it.is_service(host) => {
             CaSource::Operator(it.operator.ca_secrets.iter().map(|name| it.expand(name)).collect())
@@ -295,6 +315,18 @@ mod tests {
             (json!({"caSecret": "own"}), CaSource::Named("own".into())),
         ] {
             assert_eq!(resolve("Cluster", spec).login.ca, expected);
+        }
+    }
+
+    #[test]
+    fn only_the_operators_address_for_writes_leads_to_the_writer() {
+        for (spec, expected) in [
+            (json!({}), true),
+            (json!({"host": "db-proxysql.shop"}), true),
+            (json!({"host": "db-haproxy-replicas.shop"}), false),
+            (json!({"port": 3307}), false),
+        ] {
+            assert_eq!(resolve("PerconaXtraDBCluster", spec).leads_to_writer, expected);
         }
     }
 

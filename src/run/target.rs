@@ -160,7 +160,7 @@ pub(crate) fn min_healthy(spec: &SanctionedExperimentSpec, group: &Group) -> u32
 pub(crate) fn is_primary(database: &Database, pod: PodId) -> bool {
     match &database.writer {
         Writer::Known(writers) => writers.contains(&pod),
-        Writer::Any { probable } => *probable == Some(pod),
+        Writer::Any { .. } => database.routed_writers().contains(&pod),
         Writer::Untold { .. } => true,
     }
 }

@@ -1,3 +1,25 @@
+# Runs in the odd hours, which avoids the backup and the daily experiments. No failover reaches 99.9% within a run of a few minutes,
+# so the objective is a downtime.
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
+metadata: {name: primary-failure, namespace: cnpg-test}
+spec:
+  hypothesis: After the primary is killed, writes return within a minute, none is lost, and all instances are ready within five minutes.
+  database: {kind: Cluster.postgresql.cnpg.io, name: test-cluster}
+  targets: Primary
+  schedules: [{schedule: "30 1-23/2 * * *"}]
+  native: {podDelete: {grace: 1s}}
+  backup: {before: IfStale, maxAge: 24h}
+  load: {connections: 4, writesPerSecond: 40}
+  safety:
+    minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 60s}
+  recovery: {deadline: 5m}
+---
 # The daily experiments start 20 minutes apart, because they share one database.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
@@ -84,35 +106,4 @@ spec:
         interval: 1s
         sql: {mode: WriteThenRead}
   objectives: {minAvailability: 99.9, maxLatency: 500ms}
-  recovery: {deadline: 5m}
----
-# Runs in the odd hours, which avoids the backup and the daily experiments. No failover reaches 99.9% within a run of a few minutes,
-# so the objective is a downtime.
-apiVersion: firebreak.dev/v1alpha1
-kind: SanctionedExperiment
-metadata: {name: primary-failure, namespace: cnpg-test}
-spec:
-  hypothesis: After the primary is killed, writes return within a minute, none is lost, and all instances are ready within five minutes.
-  database: {kind: Cluster.postgresql.cnpg.io, name: test-cluster}
-  targets: Primary
-  schedules: [{schedule: "30 1-23/2 * * *"}]
-  template:
-    apiVersion: chaos-mesh.org/v1alpha1
-    kind: PodChaos
-    spec:
-      action: pod-kill
-      gracePeriod: 1
-      mode: one
-      selector:
-        namespaces: [cnpg-test]
-        labelSelectors: {cnpg.io/cluster: test-cluster, cnpg.io/instanceRole: primary}
-  backup: {before: IfStale, maxAge: 24h}
-  load: {connections: 4, writesPerSecond: 40}
-  safety:
-    minHealthy: 2
-    probes:
-      - name: writes
-        interval: 1s
-        sql: {mode: WriteThenRead}
-  objectives: {maxDowntime: 60s}
   recovery: {deadline: 5m}

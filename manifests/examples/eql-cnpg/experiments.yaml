@@ -7,16 +7,7 @@ spec:
   database: {kind: Cluster.postgresql.cnpg.io, name: eql-storage-postgresql-cluster}
   targets: Primary
   schedules: [{schedule: "@every 10m"}]
-  template:
-    apiVersion: chaos-mesh.org/v1alpha1
-    kind: PodChaos
-    spec:
-      action: pod-kill
-      gracePeriod: 1
-      mode: one
-      selector:
-        namespaces: [eql-cnpg-cluster-projvol]
-        labelSelectors: {cnpg.io/cluster: eql-storage-postgresql-cluster, cnpg.io/instanceRole: primary}
+  native: {podDelete: {grace: 1s}}
   load: {connections: 10, writesPerSecond: 100}
   safety:
     minHealthy: 2

@@ -1,4 +1,3 @@
-# The interval equals the duration, so Litmus deletes one pod. A second round could hit another member before the first is back.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:
@@ -10,21 +9,7 @@ spec:
   database: {kind: PerconaXtraDBCluster, name: pxc-cluster-pxc-db}
   targets: Any
   schedules: [{schedule: "*/30 * * * *"}]
-  template:
-    apiVersion: litmuschaos.io/v1alpha1
-    kind: ChaosEngine
-    spec:
-      engineState: active
-      appinfo: {appns: percona, applabel: app.kubernetes.io/component=pxc, appkind: statefulset}
-      chaosServiceAccount: litmus-admin
-      experiments:
-        - name: pod-delete
-          spec:
-            components:
-              env:
-                - {name: TOTAL_CHAOS_DURATION, value: "60"}
-                - {name: CHAOS_INTERVAL, value: "60"}
-                - {name: FORCE, value: "false"}
+  native: {podDelete: {count: 1}}
   safety:
     minHealthy: 2
     probes:
@@ -65,21 +50,7 @@ spec:
   hypothesis: After the operator's pod is deleted, writes are available 99.9% of the time, and the operator is ready within 15 minutes.
   workload: {kind: Deployment, name: percona-operator-pxc-operator}
   targets: Any
-  template:
-    apiVersion: litmuschaos.io/v1alpha1
-    kind: ChaosEngine
-    spec:
-      engineState: active
-      appinfo: {appns: percona, applabel: app.kubernetes.io/name=pxc-operator, appkind: deployment}
-      chaosServiceAccount: litmus-admin
-      experiments:
-        - name: pod-delete
-          spec:
-            components:
-              env:
-                - {name: TOTAL_CHAOS_DURATION, value: "60"}
-                - {name: CHAOS_INTERVAL, value: "60"}
-                - {name: FORCE, value: "false"}
+  native: {podDelete: {count: 1}}
   safety:
     minHealthy: 0
     probes:
@@ -106,21 +77,7 @@ spec:
   hypothesis: After a ProxySQL pod is deleted, writes stop for at most 10 s, and its replacement is ready within ten minutes.
   workload: {kind: StatefulSet, name: pxc-cluster-pxc-db-proxysql}
   targets: Any
-  template:
-    apiVersion: litmuschaos.io/v1alpha1
-    kind: ChaosEngine
-    spec:
-      engineState: active
-      appinfo: {appns: percona, applabel: app.kubernetes.io/component=proxysql, appkind: statefulset}
-      chaosServiceAccount: litmus-admin
-      experiments:
-        - name: pod-delete
-          spec:
-            components:
-              env:
-                - {name: TOTAL_CHAOS_DURATION, value: "60"}
-                - {name: CHAOS_INTERVAL, value: "60"}
-                - {name: FORCE, value: "false"}
+  native: {podDelete: {count: 1}}
   safety:
     minHealthy: 2
     probes:

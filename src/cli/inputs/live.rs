@@ -155,6 +155,9 @@ impl LiveClusterArgs {
         let mut state = LiveClusterState::default();
         let lists = self.lists_for(options.profiles, is_wanted, put)?;
         let kinds = lists.len();
+        state
+            .cluster
+            .set_served_groups(|group| lists.iter().any(|list| list.served.group == group));
         let mut errors = Vec::new();
         for ListedKind { served, objects } in lists {
             let group = served.group.as_str();

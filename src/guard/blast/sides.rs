@@ -76,10 +76,12 @@ impl SideRanking<'_> {
     }
 
     fn primaries(&self) -> &[PodId] {
-        match self.group.database.as_ref().map(|it| &it.writer) {
-            Some(Writer::Known(primaries)) => primaries,
-            Some(Writer::Any { probable }) => probable.as_slice(),
-            Some(Writer::Untold { .. }) | None => &[],
+        let Some(database) = &self.group.database else {
+            return &[];
+        };
+        match &database.writer {
+            Writer::Known(primaries) => primaries,
+            Writer::Any { .. } | Writer::Untold { .. } => database.routed_writers(),
         }
     }
 }

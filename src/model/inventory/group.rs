@@ -126,6 +126,17 @@ impl Database {
         self.engine != super::database::SENTINEL
     }
 
+    /// Returns the members that clients may be writing to, in a database in which every member could take writes.
+    pub(crate) fn routed_writers(&self) -> &[PodId] {
+        match &self.writer {
+            Writer::Any { probable } if self.replication.possible_writers.is_empty() => {
+                probable.as_slice()
+            }
+            Writer::Any { .. } => &self.replication.possible_writers,
+            Writer::Known(_) | Writer::Untold { .. } => &[],
+        }
+    }
+
     /// Returns a clause for each fact that its quorum relies on and that firebreak did not read.
     pub(crate) fn assumptions(&self) -> &[String] {
         match (&self.profile, self.quorum) {

@@ -76,6 +76,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     sql: Some(SqlDefaults {
         is_mysql: false,
         service: "{name}-rw",
+        other_service: None,
         server_name: None,
         database: "app",
         secret: "{name}-app",
@@ -182,8 +183,8 @@ fn login_names(cluster: &Value) -> LoginNames {
     let methods =
         ["initdb", "recovery", "pg_basebackup"].map(|name| &cluster["spec"]["bootstrap"][name]);
     LoginNames {
-        proxy: None,
         database: methods.iter().find_map(|method| name_in(&method["database"])),
         secret: methods.iter().find_map(|method| name_in(&method["secret"]["name"])),
+        ..LoginNames::default()
     }
 }

@@ -27,6 +27,7 @@ pub(super) const PGBOUNCER: Option<ProxyLabels> = Some(ProxyLabels {
 pub(super) const SQL: SqlDefaults = SqlDefaults {
     is_mysql: false,
     service: "{name}-primary",
+    other_service: None,
     server_name: None,
     database: "{name}",
     secret: "{name}-pguser-{name}",
@@ -109,8 +110,8 @@ fn login_names(cluster: &Value) -> LoginNames {
         .zip(name_in(&user["name"]))
         .map(|(cluster, user)| format!("{cluster}-pguser-{user}"));
     LoginNames {
-        proxy: None,
         database: name_in(&user["databases"][0]),
         secret: name_in(&user["secretName"]).or(generated),
+        ..LoginNames::default()
     }
 }

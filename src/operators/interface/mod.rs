@@ -28,7 +28,7 @@ pub(crate) use restart::{Restart, StartRule};
 pub(super) use settings::has_hard_rule;
 pub(crate) use settings::{BudgetSetting, Settings, SmartShutdown, SpreadSetting, values_at};
 pub(super) use sql::name_in;
-pub(crate) use sql::{DefaultLogin, LoginNames, OtherProxy, SqlDefaults};
+pub(crate) use sql::{DefaultLogin, LoginNames, SqlDefaults};
 pub(crate) use tool::BackupTool;
 pub(crate) use undelete::{CompanionKinds, PrimaryFirst, Undelete};
 

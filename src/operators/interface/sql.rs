@@ -12,12 +12,14 @@ pub(crate) struct SqlDefaults {
     pub(crate) is_mysql: bool,
     /// Service that leads to the primary.
     pub(crate) service: &'static str,
+    /// Service of a proxy that a resource can enable in place of the operator's default.
+    pub(crate) other_service: Option<&'static str>,
     /// Name in the members' certificates, if they do not have that of the Service.
     pub(crate) server_name: Option<&'static str>,
     pub(crate) database: &'static str,
     pub(crate) secret: &'static str,
     pub(crate) login: DefaultLogin,
-    /// Secrets with the CA, of which the first that exists is used.
+    /// Secrets with the CAs of the members and of a proxy. All that exist are trusted.
     pub(crate) ca_secrets: &'static [&'static str],
     /// Reads the names that a resource gives in place of `database` and `secret`.
     pub(crate) own_names: fn(&Value) -> LoginNames,
@@ -28,14 +30,10 @@ pub(crate) struct SqlDefaults {
 pub(crate) struct LoginNames {
     pub(crate) database: Option<String>,
     pub(crate) secret: Option<String>,
-    pub(crate) proxy: Option<OtherProxy>,
-}
-
-/// A proxy that a resource enables in place of its operator's default. The names follow that of the resource.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct OtherProxy {
-    pub(crate) service: &'static str,
-    pub(crate) ca_secret: &'static str,
+    /// Whether clients connect to `other_service`.
+    pub(crate) has_other_proxy: bool,
+    /// The Secrets in place of `ca_secrets`, if the resource names any.
+    pub(crate) ca_secrets: Vec<String>,
 }
 
 impl LoginNames {

@@ -11,9 +11,10 @@ use crate::model::inventory::cache::kinds::VOLUME_SNAPSHOT;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{condition, text, timestamp};
 use crate::model::inventory::{
-    BackupFacts, BackupSchedule, BackupSource, BackupStore, Lack, LogArchive, RestorePoint,
+    BackupFacts, BackupSchedule, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint,
 };
 use crate::operators::percona_mongodb::PSMDB_BACKUP;
+use crate::operators::percona_xtradb::PXC_BACKUP;
 
 const STORAGE_TYPES: [&str; 5] = ["azure", "filesystem", "gcs", "minio", "s3"];
 const CREATED: &str = "/metadata/creationTimestamp";
@@ -57,6 +58,9 @@ impl BackupHistory {
                     point.source = source;
                 }
                 link_to_base(point, backup.value(), &mut bases);
+                if is_on_claim(backup.value(), evidence.value()) {
+                    point.log_use = LogUse::None;
+                }
             }
         }
         let before_gap = |it: &&&Object| condition(it.value(), "PITRReady") == Some("False");
@@ -87,6 +91,16 @@ impl BackupHistory {
     ) -> BackupFacts {
         BackupFacts { schedules, log, ..self.facts }
     }
+}
+
+/// Whether a backup is one of XtraDB on a PersistentVolumeClaim. The operator refuses to replay binary logs on those.
+pub(in crate::operators) fn is_on_claim(backup: &Value, cluster: &Value) -> bool {
+    let storage = &cluster["spec"]["backup"]["storages"][text(backup, "/spec/storageName")];
+    backup["kind"] == PXC_BACKUP.name()
+        && match text(backup, "/status/destination") {
+            "" => storage["type"] == "filesystem",
+            destination => destination.starts_with("pvc/"),
+        }
 }
 
 /// Returns the source of a backup that is a VolumeSnapshot, and so is in none of the stores.

@@ -47,20 +47,34 @@ pub(super) const SETTINGS: Settings = Settings {
 pub(super) const SQL: SqlDefaults = SqlDefaults {
     is_mysql: true,
     service: "{name}-haproxy",
+    other_service: Some("{name}-proxysql"),
     server_name: Some("{name}-pxc"),
     database: "mysql",
     secret: "{name}-secrets",
     login: DefaultLogin::ReadOnly("monitor"),
-    // The proxy passes TLS through, and mysqld presents the internal certificate.
+    // mysqld presents the internal certificate. ProxySQL ends TLS itself, with the external one, and without
+    // cert-manager each has a CA of its own.
     ca_secrets: &["{name}-ssl-internal", "{name}-ssl"],
-    own_names: |cluster| LoginNames {
-        database: None,
-        // ProxySQL ends TLS itself, with the external certificate.
-        proxy: (cluster["spec"]["proxysql"]["enabled"] == true)
-            .then_some(super::OtherProxy { service: "-proxysql", ca_secret: "-ssl" }),
-        secret: name_in(&cluster["spec"]["secretsName"]),
-    },
+    own_names: login_names,
 };
+
+fn login_names(cluster: &Value) -> LoginNames {
+    let spec = &cluster["spec"];
+    let certificates = [("sslInternalSecretName", "ssl-internal"), ("sslSecretName", "ssl")];
+    let mut ca_secrets = Vec::new();
+    if certificates.iter().any(|(field, _)| name_in(&spec[field]).is_some()) {
+        let name = text(cluster, "/metadata/name");
+        ca_secrets.extend(certificates.map(|(field, suffix)| {
+            name_in(&spec[field]).unwrap_or_else(|| format!("{name}-{suffix}"))
+        }));
+    }
+    LoginNames {
+        database: None,
+        secret: name_in(&spec["secretsName"]),
+        has_other_proxy: spec["proxysql"]["enabled"] == true,
+        ca_secrets,
+    }
+}
 
 /// Returns the storage that backups already use: the first that an enabled entry of `list` names,
 /// else the main one, else the first by name that is not used for PITR logs.

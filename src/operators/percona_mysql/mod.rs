@@ -65,6 +65,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     proxies: percona::PROXIES,
     sql: Some(SqlDefaults {
         server_name: Some("{name}-mysql-0.{name}-mysql.{namespace}.svc"),
+        other_service: None,
         ca_secrets: &["{name}-ssl"],
         ..percona::SQL
     }),

@@ -247,13 +247,13 @@ fn cluster_using_bucket(
     Ok(found.map(|other| other.reference().to_string()))
 }
 
-/// Returns the bucket or container of a storage, which is used to compare storage locations.
+/// Returns the bucket or container of a storage with its prefix, which is used to compare storage locations.
 fn bucket(storage: &Field<'_>) -> Option<String> {
-    let locations = [("s3", "bucket"), ("azure", "container")];
-    let mut found = locations
-        .iter()
-        .filter_map(|(kind, key)| storage.get(kind).get(key).string().ok().flatten());
-    found.next().map(|bucket| bucket.trim_matches('/').to_owned())
+    [("s3", "bucket"), ("azure", "container")].into_iter().find_map(|(kind, key)| {
+        let part = |key| Some(storage.get(kind).get(key).string().ok()??.trim_matches('/'));
+        let path = format!("{}/{}", part(key)?, part("prefix").unwrap_or_default());
+        Some(path.trim_end_matches('/').to_owned())
+    })
 }
 
 /// Returns the backup image for this server, whose major release it must match, and this operator.

@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::{Object, ObjectRef};
 use crate::model::inventory::{is_scratch_name, parse_major_minor};
+use crate::operators::percona::backups::is_on_claim;
 use crate::run::restore::Drill;
 use crate::run::restore::fields::{items, merged, pick, time, with_access_mode};
 use crate::run::restore::progress::{Instance, Progress, failure, reported, text};
@@ -107,7 +108,12 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "pxc": merged(pick(&source["pxc"], &COPIED_FROM_MEMBERS), &members),
         "backup": pick(&source["backup"], &COPIED_FROM_BACKUP),
     });
-    let request = json!({"pxcCluster": name, "backupName": backup, "pitr": binary_logs(restore)?});
+    let pitr = if is_on_claim(backup.value(), &restore.source.resource) {
+        None
+    } else {
+        binary_logs(restore)?
+    };
+    let request = json!({"pxcCluster": name, "backupName": backup.reference().name, "pitr": pitr});
     Ok(Blueprint {
         specs: vec![merged(pick(source, &COPIED), &own), merged(json!({}), &request)],
         claims: vec![claim],
@@ -124,13 +130,14 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     })
 }
 
-/// Returns the name and completion time of the latest backup before the point in time.
-fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r str, Timestamp), Ending> {
+/// Returns the latest backup from which the point in time can be reached, and its completion time.
+fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r Object, Timestamp), Ending> {
     if let Some(name) = restore.backup {
         restore
             .named_backup(name, "/spec/pxcCluster", |it| it["status"]["state"] == "Succeeded")?;
     }
     let until = restore.target_time().unwrap_or(restore.started_at);
+    let needs_log = restore.target_time().is_some();
     let created = time(&restore.source.resource["metadata"]["creationTimestamp"]);
     let usable = |backup: &'r Object| {
         let it = backup.value();
@@ -140,12 +147,14 @@ fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r str, Timestamp), Ending> {
             && !backup.is_terminating()
             && Some(finished) >= created
             && finished <= until
+            && !(needs_log && is_on_claim(it, &restore.source.resource))
             && restore.backup.is_none_or(|name| backup.reference().name == name);
-        is_usable.then_some((backup.reference().name.as_str(), finished))
+        is_usable.then_some((backup, finished))
     };
     let all = restore.source.backups.iter().filter_map(usable);
     let latest = all.max_by_key(|(_, finished)| *finished);
-    latest.ok_or_else(|| restore.no_backup(&format!("none succeeded before {until:.0}")))
+    let place = if needs_log { " in S3 or Azure" } else { "" };
+    latest.ok_or_else(|| restore.no_backup(&format!("none succeeded{place} before {until:.0}")))
 }
 
 /// Returns the `pitr` of the restore, if the source archives its binary logs.

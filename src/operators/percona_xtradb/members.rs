@@ -1,16 +1,15 @@
 //! Percona XtraDB Cluster: Galera, in which every member can take writes and quorum is a majority.
 
+use super::writer::possible_writers;
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::OperationSchema;
 use crate::model::inventory::database::assumed::{
     COMPONENT, Component, INSTANCE, MANAGED_BY, NAME, PART_OF,
 };
 use crate::model::inventory::database::replication::{CommitWait, Replication, SoleWriter};
-use crate::model::inventory::database::{
-    Evidence, Family, SupportedVersions, VersionSource, ordinal,
-};
+use crate::model::inventory::database::{Evidence, Family, SupportedVersions, VersionSource};
 use crate::model::inventory::objects::lenient::{count, is_true, text};
-use crate::model::inventory::{BackupStore, Database, LogArchive, Pod, PodId, Quorum, Writer};
+use crate::model::inventory::{BackupStore, Database, LogArchive, Pod, Quorum, Writer};
 use crate::operators::percona::backups::BackupHistory;
 use crate::operators::percona::members as percona;
 use crate::operators::percona_xtradb::{PXC, PXC_BACKUP, PXC_RESTORE};
@@ -67,10 +66,11 @@ fn database(evidence: &Evidence<'_>) -> Database {
     let busy = percona::busy(evidence, &RESTORES, &sets);
     let has_proxy =
         is_true(resource, "/spec/haproxy/enabled") || is_true(resource, "/spec/proxysql/enabled");
+    let writers = possible_writers(evidence);
     Database {
         engine: "mysql".to_owned(),
         recognised_by: evidence.recognised_by("app.kubernetes.io/name and component"),
-        writer: Writer::Any { probable: probable_writer(evidence) },
+        writer: Writer::Any { probable: writers.first().copied() },
         standbys: evidence.members.clone(),
         quorum: Quorum::Majority(evidence.votes()),
         unhealthy: evidence.unknown_health().or_else(|| percona::unhealthy(evidence)),
@@ -79,6 +79,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         paused: percona::paused(resource),
         replication: Replication {
             sole_writer: has_proxy.then_some(SoleWriter::Routed),
+            possible_writers: if writers.len() > 1 { writers } else { Vec::new() },
             has_no_server: awaits_recovery(evidence, &sets[0]),
             ..CommitWait::All.into()
         },
@@ -95,21 +96,6 @@ fn awaits_recovery(evidence: &Evidence<'_>, stateful_set: &str) -> bool {
         && count(resource, "/status/pxc/ready").unwrap_or(0) == 0
         && text(resource, "/status/state") != "ready"
         && evidence.rollout(stateful_set).is_none()
-}
-
-/// Returns the member that the proxy most likely sends writes to: member 0 if it is healthy,
-/// otherwise the last healthy member with HAProxy and the first with ProxySQL.
-fn probable_writer(evidence: &Evidence<'_>) -> Option<PodId> {
-    let by_ordinal = |(_, pod): &(PodId, &Pod)| ordinal(pod);
-    let serving = || evidence.members().filter(|(_, pod)| pod.healthy);
-    let first = serving().min_by_key(by_ordinal);
-    let haproxy = is_true(evidence.value(), "/spec/haproxy/enabled");
-    let found = match first {
-        Some((_, pod)) if ordinal(pod) > 0 && haproxy => serving().max_by_key(by_ordinal),
-        Some(_) => first,
-        None => evidence.members().min_by_key(by_ordinal),
-    };
-    found.map(|(id, _)| id)
 }
 
 /// Returns the state of the binary log archive. A collector can be ready and upload nothing, so it

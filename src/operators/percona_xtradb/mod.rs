@@ -1,6 +1,7 @@
 //! Percona Operator for XtraDB Cluster.
 
 mod defaults;
+mod writer;
 mod members;
 mod restart;
 mod drill;

@@ -19,6 +19,7 @@ mod drill;
 
 mod clients;
 mod engine;
+mod job_end;
 mod members;
 mod replication;
 mod tampered;

@@ -3,16 +3,17 @@
 
 use std::time::Duration;
 
-use super::engine;
 use super::members::{targets, targets_are_gone};
 use super::transition::{DURATION_OVER, Transition};
+use super::{engine, job_end};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::recovery::RecoveryStatus;
 use crate::api::experiment::sanctioned::RecoveryStart;
 use crate::api::experiment::status::{ChaosObject, RevertStatus, RunPhase};
 use crate::run::effect::RunEffect;
+use crate::run::job_undo::FaultJob;
 use crate::run::narrative::NOTHING_TO_UNDO;
-use crate::run::observed::{ChaosObjectState, Observation};
+use crate::run::observed::{ChaosObjectState, Observation, ToolState};
 use crate::run::plan::InjectionEvidence;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
@@ -34,9 +35,23 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let ended = engine::is_left_to_finish(transition) || end_fault(transition, &revert);
     transition.halt_if_data_at_risk(Some(&revert.reason));
     reemit_events(transition, &revert);
-    if ended {
-        enter_verifying(transition);
+    if !ended {
+        return;
     }
+    let Some(job) = started_job(transition) else {
+        return enter_verifying(transition);
+    };
+    match job_end::conclude(transition, job) {
+        Some(entry) => enter_verifying_with(transition, &format!("{entry}; waiting for recovery")),
+        None => wait_for_end(transition),
+    }
+}
+
+/// Returns the Job of the run's template, if that was created.
+fn started_job<'a>(transition: &Transition<'a>) -> Option<FaultJob<'a>> {
+    let object = transition.run.status.chaos_object.as_ref();
+    let exists = matches!(&transition.observed.object, Observation::Seen(Some(found)) if found.own);
+    FaultJob::of(object.filter(|object| object.uid.is_some() || exists))
 }
 
 /// Requests the outstanding cleanup, and returns whether nothing of the fault remains.
@@ -74,6 +89,13 @@ pub(super) fn stop(transition: &mut Transition<'_>, revert: &RevertStatus) -> bo
         // An object created by someone else is judged and watched like any other chaos object.
         Observation::Seen(Some(it)) if transition.is_foreign(it) => true,
         Observation::Seen(Some(it)) if it.state.is_over() => true,
+        // A failed Job starts no more pods, and its undo should not wait for its deletion.
+        Observation::Seen(Some(it))
+            if matches!(it.state, ToolState::Failed(_))
+                && FaultJob::of(Some(&object)).is_some() =>
+        {
+            true
+        }
         Observation::Seen(Some(it)) => {
             stop_or_delete(transition, revert, object, it);
             false
@@ -151,6 +173,15 @@ pub(super) fn wait_for_end(transition: &mut Transition<'_>) {
 
 /// Enters `Verifying` once nothing of the fault remains.
 pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
+    let message = if transition.plan.lasts.is_none() && transition.run.unreadable.is_none() {
+        NOTHING_TO_UNDO
+    } else {
+        "fault reverted; waiting for recovery"
+    };
+    enter_verifying_with(transition, message);
+}
+
+fn enter_verifying_with(transition: &mut Transition<'_>, message: &str) {
     if let Some(next) = transition.next.revert.as_mut() {
         next.reverted_at = Some(Rfc3339Time(transition.now));
     }
@@ -178,11 +209,6 @@ pub(super) fn enter_verifying(transition: &mut Transition<'_>) {
         took: None,
         missing: Vec::new(),
     });
-    let message = if transition.plan.lasts.is_none() && transition.run.unreadable.is_none() {
-        NOTHING_TO_UNDO
-    } else {
-        "fault reverted; waiting for recovery"
-    };
     transition.enter(RunPhase::Verifying, message);
 }
 
@@ -192,7 +218,6 @@ mod tests {
 
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
-    use crate::run::observed::ToolState;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 

@@ -6,6 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::Step;
+use super::job_end::FAULT_MAY_REMAIN;
 use super::preflight::SPLIT_BRAIN;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::recovery::WorstObservedStatus;
@@ -28,7 +29,7 @@ const MAX_TIMELINE_LEN: usize = 64;
 const MAX_ABORT_REASON_LEN: usize = 256;
 
 /// Reasons that show that a database's data is at risk.
-const DATA_RISK_REASONS: [&str; 2] = ["DataInconsistency", SPLIT_BRAIN];
+const DATA_RISK_REASONS: [&str; 3] = ["DataInconsistency", SPLIT_BRAIN, FAULT_MAY_REMAIN];
 
 /// Revert reason of a fault that ran to completion.
 pub(crate) const DURATION_OVER: &str = "DurationOver";

@@ -9,6 +9,7 @@ use super::active::EXCESS_KILLS;
 use super::clients;
 use super::confirming::UNCONFIRMED;
 use super::engine;
+use super::job_end::FAULT_MAY_REMAIN;
 use super::preflight::{BUSY, SPLIT_BRAIN, subject_checks};
 use super::reverting;
 use super::transition::{DURATION_OVER, Transition};
@@ -183,7 +184,7 @@ fn bounds(recovery: &RecoveryStatus, good: Timestamp) -> BoundsStatus {
 fn outcome_after_early_stop(reason: &str) -> RunOutcome {
     match reason {
         "InjectionUnconfirmed" => RunOutcome::Inconclusive,
-        "StatusTampered" => RunOutcome::Error,
+        "StatusTampered" | FAULT_MAY_REMAIN => RunOutcome::Error,
         _ => RunOutcome::Aborted,
     }
 }
@@ -207,6 +208,8 @@ fn conclude(transition: &mut Transition<'_>, recovered: bool) {
     let message = match detail.as_str() {
         "" => summary,
         UNOBSERVED => detail,
+        // It ends with a command, and probes that pass do not show that real clients have recovered.
+        _ if reason == FAULT_MAY_REMAIN => detail,
         _ => format!("{detail}; {summary}"),
     };
     if let Some(remark) = unseen_fault(transition) {

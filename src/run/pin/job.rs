@@ -41,7 +41,12 @@ pub(super) fn experiment(job: &Object) -> Result<Experiment, Unreadable> {
 pub(super) fn prepare(job: &mut Value, victims: &[Victim<'_>], run: RunRef<'_>) {
     if let Some(Victim { namespace, name, node }) = victims.first() {
         let names: Vec<&str> = victims.iter().map(|victim| victim.name).collect();
-        fill_in(&mut job["spec"], name, node);
+        let placeholders = [
+            ("$(FIREBREAK_POD)", *name),
+            ("$(FIREBREAK_NODE)", *node),
+            ("$(FIREBREAK_NAMESPACE)", *namespace),
+        ];
+        fill_in(job, &placeholders);
         job["metadata"]["annotations"][run_job::TARGET_ANNOTATION] =
             json!(format!("{namespace}/{}", names.join(",")));
     }
@@ -52,13 +57,15 @@ pub(super) fn prepare(job: &mut Value, victims: &[Victim<'_>], run: RunRef<'_>) 
 }
 
 /// Replaces the placeholders for the target in every string.
-fn fill_in(value: &mut Value, pod: &str, node: &str) {
+fn fill_in(value: &mut Value, placeholders: &[(&str, &str)]) {
     match value {
         Value::String(text) => {
-            *text = text.replace("$(FIREBREAK_POD)", pod).replace("$(FIREBREAK_NODE)", node);
+            for (placeholder, name) in placeholders {
+                *text = text.replace(placeholder, name);
+            }
         }
-        Value::Array(entries) => entries.iter_mut().for_each(|entry| fill_in(entry, pod, node)),
-        Value::Object(fields) => fields.values_mut().for_each(|field| fill_in(field, pod, node)),
+        Value::Array(entries) => entries.iter_mut().for_each(|entry| fill_in(entry, placeholders)),
+        Value::Object(fields) => fields.values_mut().for_each(|field| fill_in(field, placeholders)),
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }
 }

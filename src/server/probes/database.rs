@@ -24,7 +24,7 @@ pub struct RunDatabase<'a> {
 
 impl RunDatabase<'_> {
     /// Returns the distinct logins of the SQL probes that may be used on the members.
-    fn endpoints(&self) -> Vec<SqlEndpoint> {
+    pub(super) fn endpoints(&self) -> Vec<SqlEndpoint> {
         let spec = self.spec;
         let lists = [&spec.safety.probes, &spec.recovery.probes, &spec.preflight.probes];
         let resolve = |it: &ProbeSpec| {

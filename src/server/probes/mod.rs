@@ -46,6 +46,7 @@ mod kind;
 mod runner;
 mod served;
 mod database;
+mod proxy_writer;
 
 use std::collections::BTreeMap;
 use std::future::{Ready, ready};

@@ -79,9 +79,7 @@ impl SecretReader {
         let password = secret.required(&login.password_key)?;
         let ca = match (&login.ca, secret.get(&login.ca_key)) {
             (CaSource::Named(name), _) => Some(self.read_ca(name, &login.ca_key).await?),
-            (CaSource::Operator(names), None) => {
-                Some(self.read_first(names).await?.required(&login.ca_key)?)
-            }
+            (CaSource::Operator(names), None) => Some(self.read_cas(names, &login.ca_key).await?),
             (CaSource::Operator(_) | CaSource::Credentials, own) => own,
         };
         Ok(Credentials { username, password, ca })
@@ -100,16 +98,17 @@ impl SecretReader {
         self.read(name).await?.get(key).ok_or_else(missing)
     }
 
-    /// Reads the first of these Secrets that can be read. The error names them all.
-    async fn read_first(&self, names: &[String]) -> Result<SecretData, String> {
+    /// Returns the CAs of those Secrets that can be read, as one bundle. The error names them all.
+    async fn read_cas(&self, names: &[String], key: &str) -> Result<String, String> {
+        let mut cas = Vec::new();
         let mut errors = Vec::new();
         for name in names {
-            match self.read(name).await {
-                Ok(secret) => return Ok(secret),
+            match self.read(name).await.and_then(|secret| secret.required(key)) {
+                Ok(ca) => cas.push(ca),
                 Err(error) => errors.push(error),
             }
         }
-        Err(errors.join("; "))
+        if cas.is_empty() { Err(errors.join("; ")) } else { Ok(cas.join("\n")) }
     }
 
     pub(super) async fn read(&self, name: &str) -> Result<SecretData, String> {

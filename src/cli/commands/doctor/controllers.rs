@@ -1,7 +1,7 @@
 //! Finds the installed chaos tools and database operators, and the controllers that the webhook
 //! recognizes for them. Like `check`, it decides from the RBAC objects.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::coverage::VIEWER;
 use super::observation::Observation;
@@ -38,6 +38,7 @@ struct RunningAccounts<'a> {
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
     let mut findings: Vec<Finding> = events(observed).into_iter().collect();
+    findings.extend(missing_tools(observed, inventory));
     if let Some(error) = observed.list_errors().next() {
         findings.push(Check::Tools.not_verified(
             "the controllers of tools and operators were not checked",
@@ -71,6 +72,30 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
         "no CRD of a supported operator is installed",
     ));
     findings
+}
+
+/// Reports each chaos tool that an experiment needs, and that is not installed.
+fn missing_tools(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
+    let mut needed_by = BTreeMap::<&str, Vec<String>>::new();
+    for experiment in observed.experiments.iter().flatten() {
+        let api_version = experiment.value()["spec"]["template"]["apiVersion"].as_str();
+        let (group, _) = api_version.unwrap_or_default().split_once('/').unwrap_or_default();
+        if let Some(tool) = inventory.missing_tool(group) {
+            needed_by.entry(tool).or_default().push(experiment.reference().to_string());
+        }
+    }
+    let finding = |(tool, experiments): (&str, Vec<String>)| {
+        Check::Tools
+            .finding(
+                Status::Warning,
+                format!("{tool} is not installed, so the experiments that need it cannot run"),
+            )
+            .details(experiments)
+            .fix(format!(
+                "install {tool}, or replace their spec.template with a fault in spec.native"
+            ))
+    };
+    needed_by.into_iter().map(finding).collect()
 }
 
 fn or_note(check: Check, mut findings: Vec<Finding>, note: &str) -> Vec<Finding> {

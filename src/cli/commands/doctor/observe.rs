@@ -57,6 +57,7 @@ pub(super) fn observe(
         }
         served.push(kind);
     }
+    cluster.set_served_groups(|group| served.iter().any(|kind| kind.group == group));
     // Requests that need no other's result are sent together, because a slow API server delays each.
     live.with_client(async |client| {
         let dynamic = DynamicClient::new(client.clone());
@@ -73,7 +74,16 @@ pub(super) fn observe(
         let deployment =
             ObjectRef { name: NAME.to_owned(), ..kind_ref("apps", "v1", "Deployment", &namespace) };
         let now = Timestamp::now();
-        let (dry_runs, of_account, granted, deployment, config, unrecognized, stored, interventions) = tokio::join!(
+        let (
+            dry_runs,
+            of_account,
+            granted,
+            deployment,
+            config,
+            unrecognized,
+            stored,
+            interventions,
+        ) = tokio::join!(
             Box::pin(ping_webhooks(&client)),
             Box::pin(dry_runs_as_account(live, &dynamic, &namespace)),
             review_all(&client, &namespace, needed),

@@ -62,6 +62,16 @@ fn objects() -> Vec<Value> {
         .collect()
 }
 
+/// Returns the comment at the top of a file, which says what its fault does to others.
+fn opening_comment(file: &Value) -> Option<String> {
+    let prefix = format!("{}-", id_of(file).to_lowercase());
+    let source =
+        FILES.files().find(|source| source.path().to_string_lossy().starts_with(&prefix))?;
+    let lines = source.contents_utf8()?.lines().map_while(|line| line.strip_prefix('#'));
+    let comment = lines.map(str::trim).collect::<Vec<_>>().join(" ");
+    (!comment.is_empty()).then_some(comment)
+}
+
 fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
@@ -201,8 +211,9 @@ impl Library<'_> {
             .filter(|object| Some(&object["metadata"]["name"]) == account_name)
             .map(|object| Object::new(retarget.rename(object)))
             .collect::<Result<_, _>>()?;
-        let inventory =
-            self.inventory.clone().with_input(&account.iter().collect::<Vec<_>>(), false);
+        // The listing and the printed steps name the tool that a file needs.
+        let inventory = self.inventory.clone().with_chaos_tools();
+        let inventory = inventory.with_input(&account.iter().collect::<Vec<_>>(), false);
         let compiled = CompiledExperiment::compile(&experiment, inventory.referenced_objects());
         if let Some(obstacle) =
             compiled.iter().flat_map(|compiled| obstacles(compiled, &inventory)).next()
@@ -232,6 +243,7 @@ impl Library<'_> {
             .map(|_| for_experiment(context, &request, &reason, self.now))
             .transpose()?;
         let mut warnings = ruling.verdict.warnings;
+        warnings.extend(opening_comment(file));
         warnings.extend(file["metadata"]["annotations"][NOTE].as_str().map(str::to_owned));
         Ok(Draft { experiment, account, exemption, warnings })
     }

@@ -174,7 +174,7 @@ impl<'a> Retarget<'a> {
         if let Some(secret) = login.secret.filter(|_| text.strip_prefix(name) == Some("-app")) {
             return secret;
         }
-        let proxy = login.proxy.map_or("haproxy", |proxy| proxy.service.trim_start_matches('-'));
+        let proxy = if login.has_other_proxy { "proxysql" } else { "haproxy" };
         let text = text
             .replace("haproxy", proxy)
             .replace(&format!(".{namespace}.svc"), &format!(".{}.svc", self.group.namespace));

@@ -244,7 +244,10 @@ impl CacheWriter {
 
     /// Builds a view and publishes it in place of the previous one.
     async fn publish(&mut self) -> anyhow::Result<()> {
-        let cluster = std::mem::take(&mut self.cluster);
+        let mut cluster = std::mem::take(&mut self.cluster);
+        let kinds = self.context.health_registry.all();
+        cluster.set_served_groups(|group| kinds.iter().any(|kind| kind.served.group == group));
+        drop(kinds);
         let dirty_parts = std::mem::take(&mut self.dirty_parts);
         let mut updater = self.updater.take();
         let previous = Arc::clone(&self.policies);

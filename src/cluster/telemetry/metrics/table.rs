@@ -426,6 +426,8 @@ families! {
         "1 while the probes of a region drill are served after the primary has moved.";
     WebhookConfiguration => "firebreak_webhook_configuration", MetricKind::ByLeader, ["kind", "name", "state"],
         "1 for each webhook configuration, with its state: Present, Lifted, Unknown, or else Missing if firebreak or a policy needs it, and Off if it is optional.";
+    MissedTargets => "firebreak_missed_targets_total", MetricKind::Counter, ["namespace", "target", "fault"],
+        "Number of runs that chose this pod, and whose fault was not injected or not confirmed.";
     ReservationFailures => "firebreak_reservation_failures_total", MetricKind::Counter, [],
         "Number of admission requests whose ledger could not be read or written in time.";
 }

@@ -92,7 +92,7 @@ const OUTCOME_REASONS: &[(&str, &[&str])] = &[
             "WouldBreachMinimum",
         ],
     ),
-    ("Error", &["Invalid", "NameTaken", "NotInjected", "StatusTampered"]),
+    ("Error", &["FaultMayRemain", "Invalid", "NameTaken", "NotInjected", "StatusTampered"]),
 ];
 
 /// Per-experiment counters and the values of their `outcome` label.

@@ -74,10 +74,12 @@ fn sole_writer_warning(
     let database = group.database.as_ref().filter(|_| case.experiment.declared)?;
     let is_candidate = |pod: &PodId| case.blast.candidates.binary_search(pod).is_ok();
     let detail = match (database.replication.sole_writer?, &database.writer) {
-        (SoleWriter::Routed, Writer::Any { probable }) => {
-            let name = &case.inventory.pod(probable.filter(is_candidate)?).name;
+        (SoleWriter::Routed, Writer::Any { .. }) => {
+            let writers = database.routed_writers();
+            let name = &case.inventory.pod(writers.iter().copied().find(is_candidate)?).name;
+            let are = if writers.len() == 1 { "are" } else { "may be" };
             format!(
-                "the experiment can hit {name}, to which the writes of {group} are sent, and interrupt them until they go to another member"
+                "the experiment can hit {name}, to which the writes of {group} {are} sent, and interrupt them until they go to another member"
             )
         }
         (SoleWriter::Routed | SoleWriter::Unmarked, _) => {

@@ -11,6 +11,8 @@ use crate::model::inventory::{Database, GroupId, Inventory, LogArchive, Unseen};
 #[derive(Debug, Clone, PartialEq, Default)]
 pub(crate) struct UnlistableKinds {
     kinds: BTreeMap<(String, String), String>,
+    /// The API groups of the chaos tools that a live cluster does not serve. Files do not show that.
+    pub(in crate::model::inventory) missing_tools: Vec<&'static str>,
 }
 
 impl UnlistableKinds {

@@ -1,8 +1,21 @@
-//! The pods of Chaos Mesh. Its daemon injects and recovers most faults, on its own node only.
+//! Whether the chaos tools are installed, and their pods. Chaos Mesh's daemon injects and recovers most faults, on its own node only.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
-use crate::model::inventory::{Inventory, Pod};
+use crate::model::inventory::{ClusterCache, Inventory, Pod};
+
+/// The API group and the name of each tool that can inject the fault of a run.
+const RUN_TOOLS: [(&str, &str); 2] =
+    [("chaos-mesh.org", "Chaos Mesh"), ("litmuschaos.io", "Litmus")];
+
+impl ClusterCache {
+    /// Records which chaos tools a live cluster lacks, by the API groups that it serves.
+    pub(crate) fn set_served_groups(&mut self, serves: impl Fn(&str) -> bool) {
+        let groups = RUN_TOOLS.into_iter().map(|(group, _)| group);
+        self.unlistable.missing_tools = groups.filter(|group| !serves(group)).collect();
+    }
+}
 
 impl Pod {
     /// Whether it is Chaos Mesh's controller, as its chart installs it.
@@ -12,6 +25,18 @@ impl Pod {
 }
 
 impl Inventory {
+    /// Returns the name of the chaos tool with this API group, if the cluster is known to lack it.
+    pub(crate) fn missing_tool(&self, api_group: &str) -> Option<&'static str> {
+        let (_, name) = RUN_TOOLS.iter().find(|(group, _)| *group == api_group)?;
+        self.resources.unlistable.missing_tools.contains(&api_group).then_some(name)
+    }
+
+    /// Returns this cluster as it will be once the chaos tools are installed.
+    pub(crate) fn with_chaos_tools(mut self) -> Self {
+        Arc::make_mut(&mut self.resources).unlistable.missing_tools.clear();
+        self
+    }
+
     /// Returns the name of the chaos tool with this API group, and the pods of its controller.
     pub(crate) fn chaos_controllers(&self, api_group: &str) -> Option<(&'static str, Vec<&Pod>)> {
         let (name, is_controller): (_, fn(&Pod) -> bool) = match api_group {

@@ -44,6 +44,8 @@ pub(crate) struct Replication {
     /// Whether commits stop waiting once the operator sees that standbys are gone.
     pub(crate) is_relaxed: bool,
     pub(crate) sole_writer: Option<SoleWriter>,
+    /// The members to which a proxy may send the writes, if its settings do not single one out.
+    pub(crate) possible_writers: Vec<PodId>,
     /// The masters and the data nodes of a search cluster.
     pub(crate) node_groups: Vec<VoterSet>,
     /// Replicas that never confirm a commit.

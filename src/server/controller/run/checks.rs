@@ -4,7 +4,7 @@
 use jiff::SignedDuration;
 
 use super::skew::MAX_SKEW;
-use crate::admit::obstacles::ineffective_fault;
+use crate::admit::obstacles::{ineffective_fault, missing_tool};
 use crate::api::experiment::status::CheckOutcome;
 use crate::base::calendar::format_age;
 use crate::cluster::k8s::stored_runs::LoadedRun;
@@ -33,8 +33,12 @@ pub(super) fn preflight_checks(
 /// Checks that a controller of the run's chaos tool is ready. Returns `None` if no pod is
 /// recognized as one, since the controller may have another name.
 fn check_tool(loaded: &LoadedRun, inventory: &Inventory) -> Option<Check> {
-    let template = loaded.sanctioned.as_ref().ok()?.template.as_ref()?;
-    let group = template.reference().group.as_str();
+    let sanctioned = loaded.sanctioned.as_ref().ok()?;
+    if let Some(obstacle) = missing_tool(sanctioned, inventory) {
+        let name = "ToolAway".to_owned();
+        return Some(Check { name, result: CheckOutcome::Bad, seen: obstacle.message });
+    }
+    let group = sanctioned.template.as_ref()?.reference().group.as_str();
     let (_, pods) = inventory.chaos_controllers(group)?;
     let all = pods.len();
     let healthy = pods.iter().filter(|pod| pod.healthy).count();

@@ -19,7 +19,7 @@ use crate::cluster::telemetry::metrics::gauges::{
 };
 use crate::cluster::telemetry::metrics::runs::{RunStatusChange, change_samples, tick_samples};
 use crate::cluster::telemetry::metrics::{
-    ExperimentLabels, Family, Sample, gauges, metrics, zero_init,
+    AddedFamily, ExperimentLabels, Family, Sample, gauges, metrics, zero_init,
 };
 use crate::cluster::telemetry::traces;
 use crate::model::assessment::Assessment;
@@ -42,7 +42,16 @@ pub(super) fn record_transition(run: &StoredRun, after: &ExperimentRunStatus) {
     traces::trace_run(run.uid(), run.created(), &attributes, &run.status, after);
     let change =
         RunStatusChange { whose: &labels, made: run.created(), before: &run.status, after };
-    metrics().record(&change_samples(&change));
+    let samples = change_samples(&change);
+    metrics().record(&samples);
+    let is_missed = samples.iter().any(|sample| {
+        sample.family == Family::Faults
+            && sample.labels.last().is_some_and(|outcome| outcome != "Confirmed")
+    });
+    // Only a failure adds a series with the name of a pod, so their number stays small.
+    for pod in after.pinned.iter().flatten().filter(|_| is_missed) {
+        metrics().count(AddedFamily::MissedTargets, &[&pod.namespace, &pod.name, &labels.fault]);
+    }
 }
 
 /// Records the tick metrics of an experiment, after its status is stored.

@@ -16,6 +16,7 @@ mod history;
 mod reconcile;
 mod recovery;
 mod replication;
+mod undo_job;
 mod region;
 mod clients;
 mod sweep;

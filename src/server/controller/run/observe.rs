@@ -74,6 +74,7 @@ impl Scheduler {
         let mut checks = preflight_checks(loaded, inventory, self.skew.ahead());
         checks.extend(Box::pin(self.check_author(loaded, &view)).await);
         checks.extend(Box::pin(self.check_permissions(loaded, members)).await);
+        checks.extend(Box::pin(self.observe_undo(loaded)).await);
         let mut observed = Observed {
             started_at: Some(now),
             stopped: stop_reason(stops, spec, namespace, before, inventory),
@@ -335,7 +336,9 @@ impl Scheduler {
         }
         let context =
             SelectionContext { view, group: group?, now: (self.now)(), account: &self.account };
-        Some(choose::choose(&self.client, loaded, subject.value()?, context).await)
+        let group = view.inventory.group(context.group);
+        let subject = Box::pin(self.with_writer_of_proxy(loaded, group, subject.value()?)).await;
+        Some(choose::choose(&self.client, loaded, &subject, context).await)
     }
 }
 

@@ -276,11 +276,29 @@ tests:
               severity: 'critical'
             exp_annotations:
               summary: 'Failed to revert the fault of kill on Cluster shop/pg'
-              description: 'A fault of shop/kill is still active after firebreak tried to end it. firebreak keeps retrying, and starts no other experiment on Cluster shop/pg until it succeeds.'
+              description: 'A fault of shop/kill may still be active after firebreak tried to end it. No other experiment starts on Cluster shop/pg until that is resolved.'
               runbook_url: 'docs/runbook/FirebreakRevertFailed.md'
       - eval_time: 25m
         alertname: FirebreakRevertFailed
         exp_alerts: []
+  - name: RevertFailed fires for a Job that may have left its fault
+    interval: 1m
+    input_series:
+      - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", database="Cluster shop/pg", fault="ArbitraryCode", outcome="Error", reason="FaultMayRemain"}'
+        values: '60x20'
+    alert_rule_test:
+      - eval_time: 5m
+        alertname: FirebreakRevertFailed
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              experiment: 'kill'
+              database: 'Cluster shop/pg'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'Failed to revert the fault of kill on Cluster shop/pg'
+              description: 'A fault of shop/kill may still be active after firebreak tried to end it. No other experiment starts on Cluster shop/pg until that is resolved.'
+              runbook_url: 'docs/runbook/FirebreakRevertFailed.md'
   - name: Orphans ignores short-lived leftovers
     interval: 1m
     input_series:

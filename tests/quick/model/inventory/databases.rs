@@ -313,9 +313,12 @@ fn xtradb_operation(kind: &str, state: &str, completed: &str) -> Value {
 }
 
 #[test]
-fn haproxy_writes_to_last_member_and_proxysql_to_first() {
-    for (haproxy, expected) in [(true, "c1-pxc-2"), (false, "c1-pxc-1")] {
-        let (inventory, found) = xtradb(&json!({"spec/haproxy/enabled": haproxy}), vec![]);
+fn without_member_0_only_the_scheduler_of_proxysql_writes_to_the_next_member() {
+    let proxysql = |scheduler: bool| json!({"spec/haproxy/enabled": false, "spec/proxysql": {"enabled": true, "scheduler": {"enabled": scheduler}}});
+    for (proxy, expected) in
+        [(json!({}), "c1-pxc-2"), (proxysql(false), "c1-pxc-2"), (proxysql(true), "c1-pxc-1")]
+    {
+        let (inventory, found) = xtradb(&proxy, vec![]);
         let probable = inventory.find_pod("db", expected);
         assert_eq!(found.writer, Writer::Any { probable });
     }
