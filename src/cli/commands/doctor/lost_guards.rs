@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use jiff::Timestamp;
+use serde_json::json;
 
 use super::observation::Observation;
 use super::report::{Check, Finding, Status};
@@ -16,12 +17,22 @@ use crate::guard::policy::PolicySet;
 use crate::model::assessment::age_of;
 use crate::model::inventory::{Group, Inventory, Keeping};
 use crate::run::history::HISTORY_PAGE;
+use crate::server::manifests::rbac::may_keep_volumes;
 
 /// Time after which a guard that was removed counts as given up.
 const PERIOD: Duration = Duration::from_hours(7 * 24);
 
-/// Unlike a new draft, it enforces at once, and replaces no policy that is left.
-const GUARD_ALL: &str = r#"guard every database with `echo '{"apiVersion":"firebreak.dev/v1alpha1","kind":"BlastRadiusPolicy","metadata":{"generateName":"databases-"},"spec":{"edition":2027,"protects":{"databases":["*"]}}}' | kubectl create --filename -`"#;
+/// Returns the advice that guards every database. Unlike a new draft, it enforces at once, and replaces no policy.
+fn guard_all(inventory: &Inventory) -> String {
+    let mut spec = json!({"edition": 2027, "protects": {"databases": ["*"]}});
+    // The edition keeps volumes, and without the permission that would be the next problem.
+    if !may_keep_volumes(inventory) {
+        spec["deletions"] = json!({"keepVolumes": false});
+    }
+    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+        "metadata": {"generateName": "databases-"}, "spec": spec});
+    format!("guard every database with `echo '{policy}' | kubectl create --filename -`")
+}
 
 pub(super) async fn recent_interventions(
     client: &DynamicClient,
@@ -72,6 +83,7 @@ pub(super) fn check(
         let names = short_list(open.filter(|name| guard.databases.contains(name)));
         (!names.is_empty()).then(|| format!("{}: {names}", guard.area.name()))
     };
+    let guard_all = guard_all(inventory);
     let mut findings = Vec::new();
     for Intervention { time, user, object, ended_guards, .. } in interventions {
         // The guard was back before the same object went again.
@@ -87,7 +99,7 @@ pub(super) fn check(
                 time.0
             );
             findings.push(Check::Guards.finding(Status::Problem, message).details(open).fix(format!(
-                "apply {object} again as it was, or else {GUARD_ALL}; if the change was meant, this ends {} after it",
+                "apply {object} again as it was, or else {guard_all}; if the change was meant, this ends {} after it",
                 format_duration(PERIOD)
             )));
         }
@@ -108,10 +120,11 @@ fn unguarded_released_volumes(inventory: &Inventory, policies: &PolicySet) -> Op
     let message = format!(
         "no policy guards data, so the kept volumes {names} can be freed without a confirmation"
     );
+    let guard_all = guard_all(inventory);
     Some(
         Check::Guards
             .finding(Status::Warning, message)
-            .fix(format!("{GUARD_ALL}; `firebreak backups --volumes` says whose data they hold")),
+            .fix(format!("{guard_all}; `firebreak backups --volumes` says whose data they hold")),
     )
 }
 
@@ -125,7 +138,8 @@ fn by_kept_volumes(inventory: &Inventory, policies: &PolicySet) -> Option<Findin
     let names = Some(short_list(lost.map(|(_, group)| group.to_string())))
         .filter(|names| !names.is_empty())?;
     let message = format!("a policy has guarded the data of {names}, and none does now");
+    let guard_all = guard_all(inventory);
     Some(Check::Guards.finding(Status::Problem, message).fix(format!(
-        "apply that policy again, or else {GUARD_ALL}; if it was meant to go, run what `firebreak backups --volumes -o wide` prints"
+        "apply that policy again, or else {guard_all}; if it was meant to go, run what `firebreak backups --volumes -o wide` prints"
     )))
 }
