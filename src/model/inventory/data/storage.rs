@@ -35,6 +35,13 @@ pub(in crate::model::inventory) enum Backend {
     },
 }
 
+#[derive(Clone, Copy)]
+struct CephVolume<'v> {
+    namespace: &'v str,
+    pool: &'v str,
+    filesystem: &'v str,
+}
+
 impl Backend {
     pub(crate) fn of(volume: &Object) -> Option<Self> {
         let csi = &volume.value()["spec"]["csi"];
@@ -146,16 +153,8 @@ impl<'a> Storage<'a> {
                 let volume = inventory.bound_volume(&group.namespace, claim);
                 match volume.and_then(|volume| volume.backend.as_deref()) {
                     Some(Backend::Ceph { namespace, pool, filesystem }) => {
-                        for pool in self.objects.pools_of_volume(namespace, pool, filesystem) {
-                            let key = format!("pool {namespace}/{pool}");
-                            found.link(id, Some(*member), key, || self.pool(namespace, &pool));
-                        }
-                        let key = format!("metadata servers {namespace}/{filesystem}");
-                        found.link(id, Some(*member), key, || {
-                            self.metadata_servers(namespace, filesystem)
-                        });
-                        let key = format!("monitors {namespace}");
-                        found.link(id, Some(*member), key, || self.monitors(namespace));
+                        let volume = CephVolume { namespace, pool, filesystem };
+                        self.add_ceph_volume(id, *member, volume, found);
                     }
                     Some(Backend::Longhorn { volume }) => {
                         let key = format!("volume {volume}");
@@ -166,6 +165,24 @@ impl<'a> Storage<'a> {
                 }
             }
         }
+    }
+
+    fn add_ceph_volume(
+        &self,
+        id: GroupId,
+        member: PodId,
+        volume: CephVolume<'_>,
+        found: &mut Dependencies,
+    ) {
+        let CephVolume { namespace, pool, filesystem } = volume;
+        for pool in self.objects.pools_of_volume(namespace, pool, filesystem) {
+            let key = format!("pool {namespace}/{pool}");
+            found.link(id, Some(member), key, || self.pool(namespace, &pool));
+        }
+        let key = format!("metadata servers {namespace}/{filesystem}");
+        found.link(id, Some(member), key, || self.metadata_servers(namespace, filesystem));
+        let key = format!("monitors {namespace}");
+        found.link(id, Some(member), key, || self.monitors(namespace));
     }
 
     fn add_pools(&self, id: GroupId, member: PodId, found: &mut Dependencies) {
