@@ -114,7 +114,7 @@ pub(crate) mod long {
                 let errors = Removal::Deletion.send(cluster, NAMESPACE, &[0]);
                 ensure(errors.is_empty(), errors.concat())
             });
-            for command in ["stop --all --reason=incident", "resume --all"] {
+            for command in ["stop --all --reason=incident", "resume"] {
                 assert_eq!(run(command).0, Some(0), "{command}");
             }
         });
