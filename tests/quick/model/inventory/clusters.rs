@@ -203,7 +203,7 @@ fn pods_are_inferred_from_manifests() {
     assert_eq!(group(&inventory, "Deployment web/api").members.len(), 4);
     assert_eq!(group(&inventory, "StatefulSet db/c1-proxysql").members.len(), 2);
     let database = database(&inventory, "PerconaXtraDBCluster db/c1");
-    let probable = inventory.find_pod("db", "c1-pxc-0");
+    let probable = inventory.find_pod("db", "c1-pxc-2");
     assert_eq!(database.writer, Writer::Any { probable });
     assert_eq!(database.unhealthy, None);
     assert!(matches!(database.backup, LastBackup::Unknown(_)));
