@@ -212,5 +212,8 @@ fn every_outcome_and_reason_has_a_scenario() {
     // So do the results of clients, which the public state machine does not receive.
     let clients = source("src/run/advance/clients.rs").text.replace(char::is_whitespace, "");
     missing.retain(|end| !clients.contains(&format!("{},\"{}", end[0], end[1])));
+    // The simulated world has no Jobs, so their scenarios run on the real node.
+    let jobs = source("tests/conformance/drills/test_killed_job.py").text;
+    missing.retain(|end| !jobs.contains(&format!("\"{} ({})\"", end[0], end[1])));
     assert!(missing.is_empty(), "no scenario ends with {missing:?}");
 }
