@@ -108,7 +108,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "pxc": merged(pick(&source["pxc"], &COPIED_FROM_MEMBERS), &members),
         "backup": pick(&source["backup"], &COPIED_FROM_BACKUP),
     });
-    let pitr = if is_on_claim(backup.value(), &restore.source.resource) {
+    let pitr = if is_on_claim(backup.value(), restore.source.resource) {
         None
     } else {
         binary_logs(restore)?
@@ -147,7 +147,7 @@ fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r Object, Timestamp), Ending> 
             && !backup.is_terminating()
             && Some(finished) >= created
             && finished <= until
-            && !(needs_log && is_on_claim(it, &restore.source.resource))
+            && !(needs_log && is_on_claim(it, restore.source.resource))
             && restore.backup.is_none_or(|name| backup.reference().name == name);
         is_usable.then_some((backup, finished))
     };

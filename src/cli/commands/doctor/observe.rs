@@ -22,7 +22,6 @@ use super::{confinement, lost_guards, rollback, stops};
 use crate::admit::ping;
 use crate::api::policy::{BlastRadiusPolicy, GROUP, POLICY, VERSION};
 use crate::api::stop::EmergencyStop;
-use crate::base::object::ObjectRef;
 use crate::base::request::User;
 use crate::base::yaml;
 use crate::chaos::Accounts;
@@ -30,9 +29,9 @@ use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::webhook_state::{DRY_RUN_NAME, deleted_resources, policy_ping, stop_ping};
-use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
+use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref, named_ref};
 use crate::cluster::k8s::request_timeout::{self, describe_timeout};
-use crate::cluster::k8s::watch::ListedKind;
+use crate::cluster::k8s::watch::{ListedKind, ServedKind};
 use crate::cluster::tls::cert_info::CertInfo;
 use crate::cluster::tls::parse_certificates;
 use crate::model::inventory::ClusterCache;
@@ -48,16 +47,7 @@ pub(super) fn observe(
     namespace: Option<&str>,
     edition: EditionArgs,
 ) -> anyhow::Result<Observation> {
-    let mut served = Vec::new();
-    let mut cluster = ClusterCache::default();
-    for ListedKind { served: kind, objects } in live.lists(|_| true, ClusterCache::put)? {
-        match objects {
-            Ok(list) => cluster.replace_kind(&kind.group, &kind.kind, list),
-            Err(error) => cluster.set_list_error(&kind.group, &kind.kind, Some(error)),
-        }
-        served.push(kind);
-    }
-    cluster.set_served_groups(|group| served.iter().any(|kind| kind.group == group));
+    let (served, cluster) = list_cluster(live)?;
     // Requests that need no other's result are sent together, because a slow API server delays each.
     live.with_client(async |client| {
         let dynamic = DynamicClient::new(client.clone());
@@ -71,8 +61,7 @@ pub(super) fn observe(
         let of_service = webhooks.iter().flatten().find_map(|it| it.namespace.as_deref());
         let namespace = namespace.or(of_service).unwrap_or(NAMESPACE).to_owned();
         let needed = access::needed(&served, experiments.as_deref().unwrap_or_default());
-        let deployment =
-            ObjectRef { name: NAME.to_owned(), ..kind_ref("apps", "v1", "Deployment", &namespace) };
+        let deployment = named_ref("apps", "v1", "Deployment", &namespace, NAME);
         let now = Timestamp::now();
         let (
             dry_runs,
@@ -94,7 +83,6 @@ pub(super) fn observe(
             Box::pin(lost_guards::recent_interventions(&dynamic, now)),
         );
         let [policy_dry_run, data_dry_run, eviction_dry_run] = dry_runs;
-        let (is_confined, stop_dry_runs) = of_account;
         let defaults = edition.or_of(cluster.all(GROUP, POLICY)).defaults();
         Observation {
             deployment: deployment.ok().flatten(),
@@ -105,14 +93,12 @@ pub(super) fn observe(
             data_dry_run,
             eviction_dry_run,
             accounts: config.as_ref().map(accounts).unwrap_or_default(),
-            accepts_any_caller: config.is_some_and(|config| {
-                config["clientCaFile"].is_null() && config["clientAuthority"].is_null()
-            }),
+            accepts_any_caller: config.as_ref().is_some_and(accepts_any_caller),
             unrecognized,
             experiments: experiments.map_err(|error| error.to_string()),
             granted,
-            is_confined,
-            stop_dry_runs,
+            is_confined: of_account.0,
+            stop_dry_runs: of_account.1,
             stored,
             interventions,
             requires_every_guard: defaults.requires_every_guard,
@@ -122,6 +108,20 @@ pub(super) fn observe(
             webhooks,
         }
     })
+}
+
+fn list_cluster(live: &LiveClusterArgs) -> anyhow::Result<(Vec<ServedKind>, ClusterCache)> {
+    let mut served = Vec::new();
+    let mut cluster = ClusterCache::default();
+    for ListedKind { served: kind, objects } in live.lists(|_| true, ClusterCache::put)? {
+        match objects {
+            Ok(list) => cluster.replace_kind(&kind.group, &kind.kind, list),
+            Err(error) => cluster.set_list_error(&kind.group, &kind.kind, Some(error)),
+        }
+        served.push(kind);
+    }
+    cluster.set_served_groups(|group| served.iter().any(|kind| kind.group == group));
+    Ok((served, cluster))
 }
 
 /// Returns the dry runs that reach the webhooks for policies, for data and for evictions.
@@ -229,6 +229,10 @@ async fn read_config(client: &Client, namespace: &str) -> Option<Value> {
     let api: Api<ConfigMap> = Api::namespaced(client.clone(), namespace);
     let text = send(api.get(NAME)).await.ok()?.data?.remove("config.yaml")?;
     Some(yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).pop()?.ok()?.value)
+}
+
+fn accepts_any_caller(config: &Value) -> bool {
+    config["clientCaFile"].is_null() && config["clientAuthority"].is_null()
 }
 
 fn accounts(config: &Value) -> Accounts {
