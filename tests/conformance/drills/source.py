@@ -114,7 +114,8 @@ class Source:
 
     def server(self, cluster: str) -> Object:
         pods = self.namespace.get("pods", f"--selector={self.operator.server}{cluster}").get("items", [])
-        return pods[0] if pods else {"metadata": {"name": "absent"}}
+        primaries = [pod for pod in pods if pod["metadata"]["labels"].get("cnpg.io/instanceRole") != "replica"]
+        return primaries[0] if primaries else {"metadata": {"name": "absent"}}
 
     def psql(self, cluster: str, *arguments: str) -> str:
         pod, container = self.server(cluster)["metadata"]["name"], f"--container={self.operator.container}"

@@ -28,6 +28,9 @@ done
 
 
 class Original(Source):
+    # Number of the client's lines up to the end of a failover. Only these may be errors.
+    _lines_with_failover = 0
+
     @property
     def restore(self) -> str:
         return f"firebreak restore {self.namespace.name}/source"
@@ -45,7 +48,27 @@ class Original(Source):
 
     def writes(self) -> list[list[float]]:
         """Fails if the client has printed an error."""
-        return [list(map(float, line.split())) for line in self.namespace.kubectl("logs", "client").splitlines()]
+        lines = self.namespace.kubectl("logs", "client").splitlines()
+        early = [line for line in lines[: self._lines_with_failover] if re.fullmatch(r"[\d. ]+", line)]
+        return [list(map(float, line.split())) for line in early + lines[self._lines_with_failover :]]
+
+    def fail_over(self) -> None:
+        """Adds a standby, deletes the primary's pod, and waits until the client writes to the other member."""
+        operator, namespace = self.operator, self.namespace
+        size = "/spec/instances" if operator.backup else "/spec/instances/0/replicas"
+        patch = json.dumps([{"op": "add", "path": size, "value": 2}])
+        namespace.kubectl("patch", operator.resource, "source", "--type=json", f"--patch={patch}")
+        standbys = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND application_name LIKE 'source-%'"
+        until("a standby", lambda: self.sql(standbys), timeout=300, interval=2)
+        members = "cnpg.io/podRole=instance" if operator.backup else "postgres-operator.crunchydata.com/instance"
+        namespace.kubectl("wait", "pods", "--for=condition=Ready", f"--selector={members}", "--timeout=2m")
+        first = self.server("source")["metadata"]["name"]
+        namespace.kubectl("delete", "pod", first, "--wait=false")
+        until("another primary", lambda: self.server("source")["metadata"]["name"] not in (first, "absent"), 300)
+        until("a write", lambda: self.sql("INSERT INTO orders VALUES (0) RETURNING id"), timeout=120)
+        last = int(self.sql("SELECT max(id) FROM beats"))
+        until("the client to write", lambda: int(self.sql(f"SELECT count(*) FROM beats WHERE id > {last}")) > 10)
+        self._lines_with_failover = len(namespace.kubectl("logs", "client").splitlines())
 
     def assert_rows_up_to(self, moment: int, cluster: str) -> None:
         rows = set(map(float, self.psql(cluster, "-Atc", "TABLE beats", self.operator.database).split()))

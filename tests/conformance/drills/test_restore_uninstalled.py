@@ -11,10 +11,11 @@ import pytest
 import yaml
 
 from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, CRUNCHY, S3, Cluster
+from conformance.drills import storage
 from conformance.drills.library.databases import MySQL
 from conformance.drills.library.stack import SIZED
 from conformance.drills.replicated import CLUSTERS, Replicated
-from conformance.drills.source import OPERATORS, ROWS
+from conformance.drills.source import OPERATORS, ROWS, Operator
 from conformance.drills.test_restore import Original, printed
 from harness import images
 from harness.advice import Shell
@@ -89,6 +90,35 @@ def team_shell(original: Original, directory: Path) -> Shell:
     return Shell([*cluster.enter, f"KUBECONFIG={directory}/kubeconfig"], directory)
 
 
+def restore_after_a_failover(original: Original, shell: Shell) -> str:
+    """Drops a table after a failover, restores to just before, and compares the copy with the client's record."""
+    namespace = original.namespace
+    original.start_client()
+    original.fail_over()
+    moment = int(time.time())
+    time.sleep(2)
+    original.sql("DROP TABLE orders")
+    original.archive()
+    archived = storage.files(namespace.cluster, namespace.name)
+
+    output = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes")
+    [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
+    original.assert_rows_up_to(moment, copy)
+    now = storage.files(namespace.cluster, namespace.name)
+    assert archived.items() <= now.items()
+    # The second timeline is the new primary's. The copy starts a third.
+    assert [key for key in now.keys() - archived.keys() if "/00000002" not in key] == []
+    return output
+
+
+@pytest.mark.parametrize("operator", OPERATORS[1:], ids=lambda operator: operator.name)
+def test_copy_has_each_acknowledged_row_across_a_failover(bare: Cluster, shell: Shell, operator: Operator) -> None:
+    original = Original(bare, operator)
+    shell.follow(restore_after_a_failover(original, shell), "--discard")
+    original.assert_no_copy()
+    original.namespace.delete()
+
+
 @pytest.mark.tools(CRUNCHY, S3)
 def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_path: Path) -> None:
     if CRUNCHY not in bare.versions():
@@ -97,23 +127,10 @@ def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_p
     namespace = original.namespace
     shell = team_shell(original, tmp_path)
     assert shell.attempt("kubectl get nodes").returncode != 0
-    first = original.server("source")["metadata"]["name"]
     nightly = {"full": f"0 {(datetime.now(UTC).hour + 12) % 24} * * *"}
-    changes = {"/spec/instances/0/replicas": 2, "/spec/backups/pgbackrest/repos/0/schedules": nightly}
-    patch = json.dumps([{"op": "add", "path": path, "value": value} for path, value in changes.items()])
+    patch = json.dumps([{"op": "add", "path": "/spec/backups/pgbackrest/repos/0/schedules", "value": nightly}])
     namespace.kubectl("patch", "postgresclusters/source", "--type=json", f"--patch={patch}")
-    standbys = "SELECT 1 FROM pg_stat_replication WHERE state = 'streaming' AND usename = '_crunchyrepl'"
-    until("a standby", lambda: original.sql(standbys), timeout=300, interval=2)
-    namespace.kubectl("exec", first, "--container=database", "--", "patronictl", "switchover", "--force")
-    until("another primary", lambda: original.server("source")["metadata"]["name"] not in (first, "absent"))
-    until("a write", lambda: original.sql("INSERT INTO orders VALUES (0) RETURNING id"), timeout=120)
-    time.sleep(1)
-    moment = int(time.time())
-    time.sleep(1)
-    original.sql("DROP TABLE orders")
-    original.archive()
-
-    output = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes")
+    output = restore_after_a_failover(original, shell)
     count = "SELECT count(*) FROM orders"
     assert int(shell.run(f"echo '{count}' | {printed(output, ' -it ')} -At 2>/dev/null")) == ROWS + 1
     shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
@@ -125,7 +142,8 @@ def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_p
     backups = f"firebreak backups {namespace.name}/source-restored"
     until("its first backup", lambda: shell.attempt(backups).returncode == 0, timeout=180, interval=5)
 
-    info = ["exec", first, "--container=database", "--", "pgbackrest", "info", "--output=json"]
+    primary = original.server("source")["metadata"]["name"]
+    info = ["exec", primary, "--container=database", "--", "pgbackrest", "info", "--output=json"]
     label = json.loads(namespace.kubectl(*info))[0]["backup"][0]["label"]
     output = shell.run(f"{original.restore} --backup {label} --yes")
     [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
