@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use crate::model::inventory::backups::namespace_filter::strings;
+use crate::model::inventory::objects::lenient::at;
 
 /// Resources that must be included for data to be backed up.
 const VOLUMES: [&str; 2] = ["persistentvolumeclaims", "persistentvolumes"];
@@ -49,7 +50,7 @@ pub(super) fn includes_volumes(backup: &Value) -> bool {
 }
 
 fn has_selector(backup: &Value, pointer: &str) -> bool {
-    match backup.pointer(pointer) {
+    match at(backup, pointer) {
         None | Some(Value::Null) => false,
         Some(Value::Object(selector)) => !selector.is_empty(),
         Some(Value::Array(selectors)) => !selectors.is_empty(),

@@ -107,7 +107,7 @@ impl CacheWriter {
             if wanted && now >= due {
                 self.dirty = false;
                 self.publish().await?;
-                due = Instant::now() + pause_after(now.elapsed());
+                due = Instant::now() + pause_after(now.elapsed(), self.updater.is_some());
                 continue;
             }
             let wake = now + HEARTBEAT_INTERVAL;
@@ -299,9 +299,14 @@ impl CacheWriter {
     }
 }
 
-/// Returns the pause that limits quick builds to a twentieth of a core, and slow ones to half of one.
-fn pause_after(build: Duration) -> Duration {
-    build.saturating_mul(19).min(SHORT_PAUSE).max(build).min(MAX_PAUSE)
+/// Returns the pause that limits quick builds to a twentieth of a core, slow whole builds to half of one, and slow
+/// updates to four fifths.
+///
+/// An update costs as much as has changed since the last one, so a long pause saves little and only makes the next
+/// update longer. Near the limit, each would then lengthen the other until verdicts are seconds behind.
+fn pause_after(build: Duration, is_update: bool) -> Duration {
+    let after_slow_build = if is_update { build / 4 } else { build };
+    build.saturating_mul(19).min(SHORT_PAUSE).max(after_slow_build).min(MAX_PAUSE)
 }
 
 fn not_listed_yet(health: &WatchHealth) -> String {
@@ -323,5 +328,25 @@ pub fn policies(cluster: &ClusterCache) -> PolicySet {
 fn log_invalid_policies(policies: &PolicySet) {
     for problem in policies.broken() {
         tracing::error!(%problem, "failed to compile policy; chaos is denied until it is fixed");
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn updates_keep_up_with_changes_that_need_most_of_a_core() {
+        let mut build = Duration::from_secs(2);
+        for _ in 0..100 {
+            build = (build + pause_after(build, true)).mul_f64(0.6);
+        }
+        assert!(build < Duration::from_millis(50), "{build:?}");
+    }
+
+    #[test]
+    fn whole_builds_use_at_most_half_of_a_core() {
+        let build = Duration::from_millis(400);
+        assert_eq!(pause_after(build, false), build);
     }
 }

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 /// Resolves a JSON pointer. `Value::pointer` copies each key twice, and every object in the cluster
 /// is read through this function.
-fn at<'v>(value: &'v Value, pointer: &str) -> Option<&'v Value> {
+pub(crate) fn at<'v>(value: &'v Value, pointer: &str) -> Option<&'v Value> {
     let mut found = value;
     let mut rest = pointer;
     while let Value::Object(map) = found {
