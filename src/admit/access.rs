@@ -158,13 +158,17 @@ fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Re
         cas.extend(auth.ca_secret);
     }
     let endpoints = probes.iter().filter_map(|probe| {
-        SqlEndpoint::resolve(probe.sql.as_ref()?, spec.database.as_ref(), own).ok()
+        let sql = probe.sql.as_ref()?;
+        Some((sql, SqlEndpoint::resolve(sql, spec.database.as_ref(), own).ok()?))
     });
-    for SqlEndpoint { login, .. } in endpoints {
+    for (sql, SqlEndpoint { login, .. }) in endpoints {
         secrets.insert(login.secret);
-        // The operator's own CA only verifies the operator's own Service.
-        if let CaSource::Named(name) = login.ca {
-            cas.insert(name);
+        match login.ca {
+            CaSource::Named(name) => cas.extend([name]),
+            // An author can write such a list too.
+            CaSource::Operator(names) if sql.ca_secret.is_some() => cas.extend(names),
+            // The operator's default CA only verifies the operator's own Service.
+            CaSource::Operator(_) | CaSource::Credentials => {}
         }
     }
     let get = |resource, name: &String| Permission::new("get", "", resource, Some(own)).on(name);
@@ -234,4 +238,25 @@ pub(super) fn remote_namespaces(template: &Value) -> BTreeSet<&str> {
     let listed = selector["namespaces"].as_array().into_iter().flatten().filter_map(Value::as_str);
     let of_pods = selector["pods"].as_object().into_iter().flatten();
     listed.chain(of_pods.map(|(namespace, _)| namespace.as_str())).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn author_must_be_able_to_read_each_ca_of_a_list() {
+        let cas = |sql: Value| {
+            let spec = json!({"hypothesis": "It recovers.", "targets": "Any", "native": {"podDelete": {}},
+                "database": {"kind": "PerconaXtraDBCluster", "name": "db"},
+                "safety": {"minHealthy": 1, "probes": [{"name": "reads", "sql": sql}]}});
+            let required = of_probes(&serde_json::from_value(spec).unwrap(), "shop", "shop");
+            required.iter().filter(|requirement| requirement.cause.contains("CA")).count()
+        };
+        assert_eq!(cas(json!({})), 0);
+        assert_eq!(cas(json!({"caSecret": "own"})), 1);
+        assert_eq!(cas(json!({"caSecret": "own,foreign"})), 2);
+    }
 }

@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use serde_json::{Value, json};
+
 use super::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
@@ -19,6 +21,36 @@ pub(crate) const REPLICA_CLUSTER_ANNOTATION: &str = "firebreak.dev/replica-clust
 
 /// Annotation with which a Job declares that it takes down the `Pod` that a run has chosen, or the `Node` in its `nodeName`.
 pub(crate) const TAKES_DOWN_ANNOTATION: &str = "firebreak.dev/takes-down";
+
+/// Annotation of a Job with the shell script that undoes its change and checks that, or [`NOTHING_TO_UNDO`].
+pub(crate) const UNDO_ANNOTATION: &str = "firebreak.dev/undo";
+pub(crate) const NOTHING_TO_UNDO: &str = "none";
+
+/// Returns the template of the pod that runs a Job's undo script. It is like the Job's own.
+pub(crate) fn undo_pod(job: &Value) -> Option<Value> {
+    let script = job["metadata"]["annotations"][UNDO_ANNOTATION].as_str();
+    let script = script.filter(|script| *script != NOTHING_TO_UNDO)?;
+    let mut pod = job.pointer("/spec/template")?.clone();
+    let mut container = pod.pointer("/spec/containers/0")?.as_object()?.clone();
+    container.retain(|field, _| !field.ends_with("Probe") && field != "lifecycle");
+    container.insert("command".to_owned(), json!(["/bin/sh", "-ec"]));
+    container.insert("args".to_owned(), json!([script]));
+    pod["spec"]["containers"] = json!([container]);
+    // It would run the fault's first steps again.
+    pod["spec"].as_object_mut()?.remove("initContainers");
+    Some(pod)
+}
+
+/// Returns a copy of a Job in which its undo script is one more container, so that policies judge both together.
+pub(super) fn with_undo_container(job: &Object) -> Option<Object> {
+    let pod = undo_pod(job.value()).filter(|_| job.is("batch", "Job"))?;
+    let mut container = pod["spec"]["containers"][0].clone();
+    container["name"] = json!("undo");
+    let mut value = job.value().clone();
+    value.pointer_mut("/spec/template/spec/containers")?.as_array_mut()?.push(container);
+    let namespace = &job.reference().namespace;
+    Some(Object::new(value).ok()?.in_namespace(namespace))
+}
 
 /// Describes a Job as a fault of one of these pods, which lasts until the Job's deadline at most.
 pub(crate) fn experiment(job: &Object, pods: PodQuery) -> Experiment {
@@ -90,4 +122,26 @@ pub(super) fn with_target(read: Option<Experiment>, object: &Object) -> Option<E
         }
         None => declared,
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::chaos::{ReferencedObjects, read};
+
+    #[test]
+    fn undo_script_is_judged_with_the_job() {
+        let actions = |undo: &str| {
+            let container = json!({"name": "wait", "image": "docker.io/alpine/kubectl:1.34.1", "command": ["sleep", "9"]});
+            let annotations = json!({TARGET_ANNOTATION: "db/pg-2", UNDO_ANNOTATION: undo});
+            let job = json!({"apiVersion": "batch/v1", "kind": "Job",
+                "metadata": {"name": "fault", "namespace": "db", "annotations": annotations},
+                "spec": {"activeDeadlineSeconds": 60, "template": {"spec": {"containers": [container]}}}});
+            let found = read(&Object::new(job).unwrap(), ReferencedObjects::NONE).unwrap().unwrap();
+            found.faults.into_iter().map(|fault| fault.action).collect::<Vec<_>>()
+        };
+        assert_eq!(actions(NOTHING_TO_UNDO), [Action::ArbitraryCode]);
+        assert_eq!(actions("kubectl get pod pg-1"), [Action::ArbitraryCode]);
+        assert_eq!(actions("kubectl delete pod pg-1").len(), 2);
+    }
 }

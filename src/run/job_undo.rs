@@ -8,11 +8,7 @@ use super::observed::{Check, ToolState};
 use super::pin::{RUN_LABEL, RUN_UID_LABEL};
 use crate::api::experiment::status::{ChaosObject, CheckOutcome};
 use crate::base::object::Object;
-use crate::chaos::run_job::TARGET_ANNOTATION;
-
-/// Annotation of a Job with the shell script that undoes its change and checks that, or [`NOTHING`].
-const UNDO_ANNOTATION: &str = "firebreak.dev/undo";
-const NOTHING: &str = "none";
+use crate::chaos::run_job::{NOTHING_TO_UNDO, TARGET_ANNOTATION, UNDO_ANNOTATION, undo_pod};
 
 /// Annotation of a Job that says how a person undoes its change.
 const REPAIR_ANNOTATION: &str = "firebreak.dev/repair";
@@ -42,7 +38,7 @@ impl<'a> FaultJob<'a> {
 
     /// Whether it declares that its fault ends with its pods.
     pub(crate) fn leaves_nothing(self) -> bool {
-        self.annotation(UNDO_ANNOTATION) == Some(NOTHING)
+        self.annotation(UNDO_ANNOTATION) == Some(NOTHING_TO_UNDO)
     }
 
     /// Returns its repair. As in the container's own command, `$(NAME)` stands for an environment variable.
@@ -62,15 +58,7 @@ impl<'a> FaultJob<'a> {
 
     /// Returns the Job that runs its undo script, in a pod like its own.
     pub(crate) fn undo(self, run_uid: &str) -> Option<ChaosObject> {
-        let script = self.annotation(UNDO_ANNOTATION).filter(|_| !self.leaves_nothing())?;
-        let mut pod = self.0.object.pointer("/spec/template")?.clone();
-        let mut container = pod.pointer("/spec/containers/0")?.as_object()?.clone();
-        container.retain(|field, _| !field.ends_with("Probe") && field != "lifecycle");
-        container.insert("command".to_owned(), json!(["/bin/sh", "-ec"]));
-        container.insert("args".to_owned(), json!([script]));
-        pod["spec"]["containers"] = json!([container]);
-        // It would run the fault's first steps again.
-        pod["spec"].as_object_mut()?.remove("initContainers");
+        let mut pod = undo_pod(&self.0.object)?;
         // The run deletes whatever has this label.
         pod.pointer_mut("/metadata/labels").and_then(Value::as_object_mut)?.remove(RUN_UID_LABEL);
         let name = format!("undo-{run_uid}");
