@@ -149,8 +149,11 @@ fn check_drain(cluster: &TestCluster, proxy: &Balancer) {
         assert!(!draining.is_finished());
         proxy.set_delay(Duration::ZERO);
         let output = draining.join().unwrap();
+        assert_eq!(output.code, Some(0), "{}", output.describe());
+        // A reservation that timed out in the last round can still land, and then counts as a removal.
+        let has = |text| output.stderr.contains(text);
         assert!(
-            output.code == Some(0) && output.stderr.contains("will retry"),
+            has("will retry") && (has("ReservationFailed") || has("QuorumLost")),
             "{}",
             output.describe()
         );

@@ -333,6 +333,9 @@ mod tests {
             [State::Enforced, State::NoPolicy, State::Enforced],
             "OPEN for 1 of 1 database, because of an override",
         );
+        observed.assert_finds(Check::Overrides, Status::Warning, "a failing disk");
+        observed.requires_every_guard = true;
+        observed.assert_finds(Check::Overrides, Status::Problem, "a failing disk");
     }
 
     #[test]
