@@ -1,5 +1,5 @@
-# This operator does not identify the writer in a label or in the status. HAProxy writes to the first member while it is
-# up, and a rule in policy.yaml encodes that. Without the rule, firebreak would allow any one member to be hit.
+# This operator does not identify the writer in a label or in the status. A rule in policy.yaml protects each member
+# to which the proxy may send the writes. Without the rule, firebreak would allow any one member to be hit.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:

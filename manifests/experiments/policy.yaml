@@ -54,7 +54,7 @@ spec:
     minHealthy: 1
 ---
 # Galera: two of three members stay healthy, and the writer must not be hit. No label or status identifies the writer,
-# but both proxies write to the first member while it is up, and an experiment only starts when all members are up.
+# so every member to which the proxy may send writes counts as one.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
@@ -69,8 +69,9 @@ spec:
   rules:
     - name: writer-kept
       expression: |-
-        !blast.pods.exists(pod, pod.labels[?'app.kubernetes.io/component'].orValue('') == 'pxc' && pod.name.endsWith('-pxc-0'))
-      message: the experiment can hit the first member, which the proxy uses as the writer while it is up
+        !blast.groups.exists(group, group.database != null &&
+          blast.pods.exists(pod, pod.namespace == group.namespace && pod.name in group.database.proxyWriters))
+      message: the experiment can hit a member that the proxy may use as the writer
       reason: WriterAtRisk
   windows:
     blackouts:

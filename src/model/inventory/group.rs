@@ -7,6 +7,7 @@ use jiff::Timestamp;
 
 use super::cache::intern::SharedStr;
 use super::database::Replication;
+use super::database::replication::SoleWriter;
 use super::profile::{ProfileFacts, VoterSet};
 use super::{BackupFacts, DatabaseIdentity, Inventory, Owner, PodId};
 
@@ -124,6 +125,15 @@ impl Database {
     /// Whether it has data of its own. Sentinels have none.
     pub(crate) fn holds_data(&self) -> bool {
         self.engine != super::database::SENTINEL
+    }
+
+    /// Returns the members to which a proxy may be sending the writes. A database without such a proxy has none.
+    pub(crate) fn writers_behind_proxy(&self) -> &[PodId] {
+        if self.replication.sole_writer == Some(SoleWriter::Routed) {
+            self.routed_writers()
+        } else {
+            &[]
+        }
     }
 
     /// Returns the members that clients may be writing to, in a database in which every member could take writes.

@@ -37,6 +37,8 @@ pub(crate) struct DatabaseReport {
     pub(super) leader: LeaderState,
     /// Whether its members elect a primary that nothing marks, so that `leader` is `Any`.
     pub(super) has_unmarked_primary: bool,
+    /// The members to which a proxy may be sending the writes, if every member could take them.
+    pub(super) proxy_writers: Vec<String>,
     pub(super) quorums: Vec<QuorumReport>,
     /// Number of members other than the leader that may be lost now, whichever they are.
     pub(super) may_lose: u32,
@@ -129,6 +131,11 @@ impl DatabaseReport {
             members: group.members.iter().map(member).collect(),
             leader,
             has_unmarked_primary: database.replication.sole_writer == Some(SoleWriter::Unmarked),
+            proxy_writers: database
+                .writers_behind_proxy()
+                .iter()
+                .map(|id| inventory.pod(*id).name.to_string())
+                .collect(),
             quorums: quorums(group, database, inventory),
             may_lose: Health::of(inventory, group).map_or(0, Health::spare_members),
             unhealthy: assessment.health().complaint().map(str::to_owned),

@@ -112,7 +112,12 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
         [[title.to_owned(), value], [String::new(), format!("  source: {source}")]]
     });
     let spare = ["May lose:".to_owned(), may_lose(it)];
+    let mut writer = Vec::new();
+    if !it.proxy_writers.is_empty() {
+        writer.push(format!("{}, by the rules of its proxy", it.proxy_writers.join(" or ")));
+    }
     let notes = [
+        ("Writer:", writer.as_slice()),
         ("Assumes:", it.assumptions.as_slice()),
         ("Warning:", it.warning.as_slice()),
         ("Unknown:", it.unknown.as_slice()),

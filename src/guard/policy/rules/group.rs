@@ -117,6 +117,12 @@ impl<'c> DatabaseView<'c> {
         };
         ids.iter().map(|id| inventory.pod(*id).name.as_str())
     }
+
+    fn proxy_writers(&self) -> impl Iterator<Item = &'c str> {
+        let inventory = self.inventory;
+        let ids: &'c [PodId] = self.database.writers_behind_proxy();
+        ids.iter().map(|id| inventory.pod(*id).name.as_str())
+    }
 }
 
 record! {
@@ -161,6 +167,9 @@ record! {
         "writers": "list(string)", |it| string_list(it.writers()),
             "Names of the members that may be the primary; all members if the primary is unknown.",
             "blast.groups.all(group, group.database == null || group.database.writers.size() == 1)";
+        "proxyWriters": "list(string)", |it| string_list(it.proxy_writers()),
+            "Names of the members to which a proxy may be sending the writes, if every member could take them, as in Percona XtraDB. Otherwise empty.",
+            "blast.groups.all(group, group.database == null || group.database.proxyWriters.size() <= 1)";
         "writerKnown": "bool", |it| boolean(matches!(it.database.writer, Writer::Known(_))),
             "True if the primary is known.",
             "blast.groups.all(group, group.database == null || group.database.writerKnown)";
