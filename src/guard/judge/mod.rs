@@ -200,6 +200,9 @@ impl JudgeContext<'_> {
             {
                 Verdict::passed(request, "it is the fault of a ChaosEngine, which was judged")
             }
+            (RequestClass::Removal(_), None) if self.is_fault_of_job() => {
+                Verdict::passed(request, "it is the fault of a run's Job, which was judged")
+            }
             (RequestClass::Removal(object), _) => self.judge_removal(object),
             (_, Some(cause)) => {
                 self.refuse(ReasonCode::InventoryUnavailable, &inventory_unavailable(cause))

@@ -4,7 +4,9 @@ use super::controller::sender_pod;
 use super::undeclared::is_member;
 use super::{JudgeContext, Verdict};
 use crate::base::object::Object;
-use crate::chaos;
+use crate::chaos::run_job::RUN_UID_LABEL;
+use crate::chaos::{self, Effect, Experiment};
+use crate::guard::blast;
 use crate::guard::policy::{Enforcement, ReasonCode, Violation};
 
 pub(super) const ALREADY_DOWN: &str = "the member is already down";
@@ -59,6 +61,32 @@ impl JudgeContext<'_> {
             sender.namespace == object.namespace
                 && (workload.kind == object.kind && workload.name == object.name
                     || object.kind == "Job" && sender.label(super::JOB_NAME_LABEL) == object.name)
+        })
+    }
+
+    /// Whether the sender is the pod of a run's Job, which was judged as taking down this very pod. Its fault would
+    /// otherwise be denied halfway, by the limits that bind everything but a run.
+    pub(super) fn is_fault_of_job(self) -> bool {
+        let Self { request, inventory, .. } = self;
+        let sender = sender_pod(request, inventory);
+        let sender = sender.filter(|pod| pod.labels.get(RUN_UID_LABEL).is_some());
+        let target = inventory.find_pod(&request.target.namespace, &request.target.name);
+        let Some((sender, target)) = sender.zip(target) else {
+            return false;
+        };
+        let is_own_job = |experiment: &&Experiment| {
+            let job = &experiment.object;
+            job.kind == "Job"
+                && sender.namespace == job.namespace
+                && sender.label(super::JOB_NAME_LABEL) == job.name
+        };
+        let mut live = inventory.active().iter().map(|active| &*active.experiment);
+        live.find(is_own_job).filter(|job| job.declared && !job.dormant).is_some_and(|job| {
+            let reaches = blast::measure(job, inventory).faults;
+            job.faults
+                .iter()
+                .zip(reaches)
+                .any(|(fault, reach)| fault.effect == Effect::Down && reach.candidates == [target])
         })
     }
 

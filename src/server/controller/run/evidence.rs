@@ -78,7 +78,8 @@ pub(super) async fn with_confirmation(
     object
 }
 
-/// Returns the last line of the termination message of the run's Job, whose pod goes with the run.
+/// Returns the last line of the termination message of the run's Job, whose pod goes with the run. An indented line only
+/// continues an earlier one, as in a denial.
 async fn job_failure(client: &DynamicClient, loaded: &LoadedRun) -> Option<String> {
     let job = loaded.run.status.chaos_object.as_ref().filter(|object| object.kind == "Job")?;
     let label = format!("{RUN_UID_LABEL}={}", loaded.run.uid);
@@ -87,7 +88,9 @@ async fn job_failure(client: &DynamicClient, loaded: &LoadedRun) -> Option<Strin
         .await
         .ok()?;
     let state = &pods.first()?.value()["status"]["containerStatuses"][0]["state"]["terminated"];
-    let line = state["message"].as_str().or(state["reason"].as_str())?.trim().lines().last()?;
+    let message = state["message"].as_str().or(state["reason"].as_str())?.trim();
+    let line =
+        message.lines().rfind(|line| !line.is_empty() && !line.starts_with(char::is_whitespace))?;
     Some(line.chars().take(MAX_CAUSE_CHARS).collect())
 }
 

@@ -166,6 +166,28 @@ fn deletion_by_a_running_job_is_not_a_second_experiment() {
 }
 
 #[test]
+fn job_of_a_run_may_delete_only_the_member_that_it_was_judged_to_take_down() {
+    let decision = |target: &str, takes_down: Value, run: Value| {
+        let mut running = job("sleep 1", &json!({"active": 1})).value().clone();
+        running["metadata"]["annotations"] =
+            json!({"firebreak.dev/target": target, "firebreak.dev/takes-down": takes_down});
+        let owner =
+            json!({"apiVersion": "batch/v1", "kind": "Job", "name": "clean", "controller": true});
+        let pod = json!({"apiVersion": "v1", "kind": "Pod",
+            "metadata": {"name": "clean-x7k2p", "namespace": "db", "ownerReferences": [owner],
+                "labels": {"batch.kubernetes.io/job-name": "clean", "firebreak.dev/run-uid": run}},
+            "spec": {"restartPolicy": "Never", "containers": [{"name": "a"}]}});
+        let world = world(&[object(running), object(pod)]);
+        judge(&world, &policies(&json!({"minHealthy": 3})), &deletion("clean-x7k2p"), now())
+            .decision
+    };
+    assert_eq!(decision("db/pg-0", json!("Pod"), json!("4f1c")), Decision::Allow);
+    assert_eq!(decision("db/pg-1", json!("Pod"), json!("4f1c")), Decision::Deny);
+    assert_eq!(decision("db/pg-0", Value::Null, json!("4f1c")), Decision::Deny);
+    assert_eq!(decision("db/pg-0", json!("Pod"), Value::Null), Decision::Deny);
+}
+
+#[test]
 fn harmless_owned_job_is_neither_measured_nor_reserved() {
     let mut job = job("sleep 1", &Value::Null).value().clone();
     let owner = json!({"apiVersion": "a.io/v1", "kind": "Chore", "name": "a", "controller": true});
