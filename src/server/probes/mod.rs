@@ -189,12 +189,9 @@ impl Prober {
                 let context =
                     self.context(run, if is_evidence { &state.targets } else { &state.members });
                 let settings = safety.specs.contains(spec).then_some(safety.clients);
-                state.runners.push(ProbeRunner::start(
-                    spec.clone(),
-                    context,
-                    state.attempts.clone(),
-                    settings,
-                ));
+                let runner =
+                    ProbeRunner::start(spec.clone(), context, state.attempts.clone(), settings);
+                state.runners.push(runner.measured(safety.measures(spec)));
             }
         }
         let results = specs.iter().map(|it| state.result(it));

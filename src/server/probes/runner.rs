@@ -41,6 +41,8 @@ pub(super) struct ProbeRunner {
     spec: ProbeSpec,
     worker: Arc<Worker>,
     stop_tx: oneshot::Sender<()>,
+    /// Whether its attempts count as those of a client.
+    is_measured: bool,
 }
 
 /// State shared with the background task.
@@ -141,7 +143,7 @@ impl ProbeRunner {
         });
         let (stop_tx, stop_rx) = oneshot::channel();
         tokio::spawn(run_until_stopped(Arc::clone(&worker), stop_rx));
-        Self { spec, worker, stop_tx }
+        Self { spec, worker, stop_tx, is_measured: true }
     }
 
     pub(super) fn spec(&self) -> &ProbeSpec {
@@ -150,6 +152,10 @@ impl ProbeRunner {
 
     pub(super) fn writes(&self) -> bool {
         self.worker.kind.writes()
+    }
+
+    pub(super) fn measured(self, is_measured: bool) -> Self {
+        Self { is_measured, ..self }
     }
 
     pub(super) fn shows_fault(&self) -> bool {
@@ -257,7 +263,8 @@ impl ProbeRunner {
 
     /// Returns the throughput before and during the fault, if the probe counts as traffic.
     pub(super) fn throughput(&self) -> Option<Throughput> {
-        let mut state = self.worker.kind.is_traffic().then(|| self.worker.state())?;
+        let mut state =
+            (self.worker.kind.is_traffic() && self.is_measured).then(|| self.worker.state())?;
         state.advance_meter();
         state.meter.throughput(self.worker.rule.interval)
     }
@@ -291,7 +298,7 @@ impl ProbeRunner {
     /// Returns the probe's measurements.
     pub(super) fn measurements(&self) -> Measurements {
         let kind = &self.worker.kind;
-        if !kind.is_traffic() {
+        if !kind.is_traffic() || !self.is_measured {
             return Measurements::default();
         }
         let state = self.worker.state();

@@ -45,6 +45,13 @@ impl SafetyProbes {
         Self { evidence, targets, ..self }
     }
 
+    /// Whether a probe measures what clients see. The probe that shows the fault is meant to fail, so it does so only for
+    /// want of another.
+    pub(super) fn measures(&self, probe: &ProbeSpec) -> bool {
+        let is_evidence = |probe: &ProbeSpec| self.evidence.as_ref() == Some(&probe.name);
+        !is_evidence(probe) || self.specs.iter().filter(|other| other.is_client()).all(is_evidence)
+    }
+
     /// Returns the members that are targets, or all while none is chosen.
     pub(super) fn targets_among(&self, members: &[Member]) -> Vec<Member> {
         members
@@ -220,4 +227,27 @@ impl RunState {
 /// Returns seconds, to the millisecond.
 fn rounded(duration: Duration) -> f64 {
     (duration.as_secs_f64() * 1e3).round() / 1e3
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn evidence_probe_measures_only_if_no_other_probe_does() {
+        let probe = |name: &str| -> ProbeSpec {
+            serde_json::from_value(json!({"name": name, "http": {"url": "http://app/"}})).unwrap()
+        };
+        let with = |specs| SafetyProbes {
+            specs,
+            evidence: Some("remote".to_owned()),
+            ..SafetyProbes::default()
+        };
+        assert!(with(vec![probe("remote")]).measures(&probe("remote")));
+        let both = with(vec![probe("remote"), probe("served")]);
+        assert!(!both.measures(&probe("remote")));
+        assert!(both.measures(&probe("served")));
+    }
 }
