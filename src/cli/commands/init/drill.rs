@@ -92,6 +92,9 @@ impl DrillArgs {
             Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
         }
         steps.extend(dump.filter(|_| download.is_none()).map(|_| dump_drill::STEP.to_owned()));
+        if download.is_some_and(|download| download.is_of_whole_server) {
+            steps.push(dump_drill::DATABASE_STEP.to_owned());
+        }
         steps.extend(existing);
         write_with_steps(out, &text, steps)?;
         Ok(Outcome::Fine)

@@ -11,6 +11,8 @@ pub(super) struct Download {
     pub(super) container: Value,
     /// The `secretKeyRef` of the password with which the CronJob dumps.
     pub(super) password: Option<Value>,
+    /// Whether the dump has every database of the server, each under its own name.
+    pub(super) is_of_whole_server: bool,
 }
 
 fn items(list: &Value) -> impl Iterator<Item = &Value> {
@@ -34,15 +36,19 @@ impl Download {
             .collect();
         let script = words.join(" ");
         let upload = script.lines().find(|line| line.contains("aws ") && line.contains("s3 cp"))?;
-        let prefix = fixed_start(upload.split_once("s3://")?.1, &uploader["env"]);
+        let upload = with_values(upload, &uploader["env"]);
+        let prefix = fixed_start(upload.split_once("s3://")?.1);
         let (directory, _) = prefix.rsplit_once('/')?;
         let endpoint = upload.split_once("--endpoint-url").map_or_else(String::new, |(_, rest)| {
-            format!(
-                " --endpoint-url {}",
-                fixed_start(rest.trim_start_matches([' ', '=', '"']), &uploader["env"])
-            )
+            format!(" --endpoint-url {}", fixed_start(rest.trim_start_matches([' ', '=', '"'])))
         });
-        let unpack = if script.contains("gzip") { " | gunzip" } else { "" };
+        let mut unpack = if script.contains("gzip") { " | gunzip" } else { "" }.to_owned();
+        if script.contains("pg_dumpall") {
+            // The copy has this role already, and an error would end the restore.
+            unpack.push_str(" | sed '/^CREATE ROLE postgres;$/d'");
+        }
+        let is_of_whole_server =
+            ["pg_dumpall", "--all-databases"].iter().any(|word| script.contains(word));
         let script = format!(
             "set -o pipefail\n\
              name=${{{BACKUP_VARIABLE}:-$(aws{endpoint} s3 ls s3://{prefix} | sort | tail -n 1 | sed 's/.* //')}}\n\
@@ -62,23 +68,48 @@ impl Download {
                 ["PASSWORD", "_PWD"].iter().any(|suffix| name_of(variable).ends_with(suffix))
             })
             .find_map(|variable| variable.pointer("/valueFrom/secretKeyRef").cloned());
-        Some(Self { container, password })
+        Some(Self { container, password, is_of_whole_server })
     }
 }
 
-/// Returns the start of an address that is the same for every dump. It has no character that a shell interprets.
-fn fixed_start(address: &str, variables: &Value) -> String {
-    let mut address = address.to_owned();
+/// Replaces the environment variables that have a fixed value.
+fn with_values(command: &str, variables: &Value) -> String {
+    let mut command = command.to_owned();
     for variable in items(variables) {
         if let Some(value) = variable["value"].as_str() {
             let name = name_of(variable);
-            address = address
+            command = command
                 .replace(&format!("${{{name}}}"), value)
                 .replace(&format!("${name}/"), &format!("{value}/"));
         }
     }
+    command
+}
+
+/// Returns the start of an address that is the same for every dump. It has no character that a shell interprets.
+fn fixed_start(address: &str) -> String {
     address
         .chars()
         .take_while(|letter| letter.is_ascii_alphanumeric() || "/.:_-".contains(*letter))
         .collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn bucket_may_be_in_a_variable_and_the_dump_of_a_whole_server() {
+        let script = "pg_dumpall | gzip >/tmp/$FILE\naws s3 cp /tmp/$FILE ${BUCKET}/${FILE}";
+        let uploader = json!({"command": ["bash", "-c", script], "env": [{"name": "BUCKET", "value": "s3://dumps/pg"}]});
+        let download = Download::of_container(&uploader).unwrap();
+        let fetch = download.container["command"][2].as_str().unwrap();
+        assert!(
+            fetch.contains(
+                r#"s3 cp "s3://dumps/pg/$name" - | gunzip | sed '/^CREATE ROLE postgres;$/d'"#
+            ),
+            "{fetch}"
+        );
+        assert!(download.is_of_whole_server);
+    }
 }

@@ -41,6 +41,11 @@ const SERVERS: [Server; 2] = [
     },
 ];
 
+/// Placeholder for the database that the assertions query, if the dump has several.
+pub(crate) const UNCHOSEN_DATABASE: &str = "DATABASE";
+pub(super) const DATABASE_STEP: &str =
+    "replace DATABASE with the one to check: the dump has every database of the server";
+
 pub(super) const STEP: &str = "replace the command of the container `fetch` with one that writes the latest dump to /dump/dump.sql";
 
 /// Returns the query that counts tables, and the fields `sql` and `job`. The copy's password is that of the
@@ -69,9 +74,11 @@ pub(super) fn draft(
         [image, secret("name").unwrap_or(name), secret("key").unwrap_or("password"), load]
             .map(scalar);
     let fetch = fetch_container(download, &image);
+    let is_of_whole_server = download.is_some_and(|download| download.is_of_whole_server);
+    let database = if is_of_whole_server { UNCHOSEN_DATABASE } else { "restored" };
     let password = format!("valueFrom: {{secretKeyRef: {{name: {name}, key: {key}}}}}");
     let fields = format!(
-        r"      sql: {{{login}, database: restored, credentialsSecret: {name}, passwordKey: {key}}}
+        r"      sql: {{{login}, database: {database}, credentialsSecret: {name}, passwordKey: {key}}}
       # The pod of this Job is the scratch instance. Mount only backups, and read-only.
       job:
         template:

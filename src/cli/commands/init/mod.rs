@@ -5,7 +5,7 @@ mod backup_lookup;
 mod database;
 mod drill;
 mod dump_download;
-mod dump_drill;
+pub(super) mod dump_drill;
 mod experiment;
 mod library;
 mod related;

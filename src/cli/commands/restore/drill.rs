@@ -9,6 +9,7 @@ use super::plan::Plan;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::restore::RestoreStatus;
 use crate::api::experiment::status::{CheckOutcome, RunOutcome};
+use crate::cli::commands::init::dump_drill::UNCHOSEN_DATABASE;
 use crate::cli::inputs::session::Stop;
 use crate::run::restore::Scratch;
 use crate::run::restore::reason::{ASSERTION_FAILED, Ending, QUERIES_INCOMPLETE, outcome};
@@ -25,7 +26,7 @@ impl Restorer<'_, '_> {
         if !queries.is_empty() {
             let Some(server) = &restored.server else { bail!("the copy has no server to query") };
             let named = plan.spec.sql.as_ref().map(|login| login.database.clone());
-            let named = named.filter(|name| !name.is_empty());
+            let named = named.filter(|name| !name.is_empty() && name != UNCHOSEN_DATABASE);
             let Some(database) = named.or(self.largest_database(server).await) else {
                 bail!("failed to find a database with tables in the pod {}", server.pod);
             };

@@ -133,6 +133,18 @@ impl Restorer<'_, '_> {
         database: &str,
     ) -> Vec<String> {
         let Some(primary) = original.primary() else { return Vec::new() };
+        // A dump of one database does not have its name, and a guess could replace the tables of another one.
+        let target = if original.drill.job.is_some() && database == "restored" {
+            self.only_database(&primary).await.as_deref().map(shell_quote)
+        } else {
+            Some(database.to_owned())
+        };
+        let placeholder = if target.is_none() {
+            " Put the name of the database that was dumped in place of DATABASE."
+        } else {
+            ""
+        };
+        let target = target.as_deref().unwrap_or("DATABASE");
         // Neither dump of one table replaces a table that exists.
         let (one_table, all_tables, load) = if copy.is_postgres {
             let dump = self.exec_command(copy, "", "pg_dump");
@@ -140,17 +152,9 @@ impl Restorer<'_, '_> {
             (
                 format!("{dump} --table TABLE {database}"),
                 format!("{dump} --clean --if-exists {database}"),
-                format!("{psql} --single-transaction --set ON_ERROR_STOP=1 --file - {database}"),
+                format!("{psql} --single-transaction --set ON_ERROR_STOP=1 --file - {target}"),
             )
         } else {
-            // A dump of one database does not have its name.
-            let has_other_name = original.drill.job.is_some() && database == "restored";
-            let target = if has_other_name {
-                let largest = self.largest_database(&primary).await;
-                largest.as_deref().map_or("DATABASE".to_owned(), shell_quote)
-            } else {
-                database.to_owned()
-            };
             let dump = self.exec_command(copy, "", "mysqldump");
             (
                 format!("{dump} --skip-add-drop-table --set-gtid-purged=OFF {database} TABLE"),
@@ -159,11 +163,11 @@ impl Restorer<'_, '_> {
             )
         };
         let mut steps = vec![format!(
-            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name:\n  {one_table} | {load}"
+            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name.{placeholder}\n  {one_table} | {load}"
         )];
         if !plan.has_replacement() {
             steps.push(format!(
-                "To make this data the database, stop its clients and replace its tables. That LOSES every later write to them; its backups and its guard stay:\n  {all_tables} | {load}"
+                "To make this data the database, stop its clients and replace its tables. That LOSES every later write to them; its backups and its guard stay.{placeholder}\n  {all_tables} | {load}"
             ));
         }
         steps

@@ -123,6 +123,22 @@ impl Restorer<'_, '_> {
         answer.map_err(|error| anyhow!("failed to run a query in the pod {}: {error}", server.pod))
     }
 
+    /// Returns the name of the database inside a server, if its users have created exactly one.
+    pub(super) async fn only_database(&self, server: &Server) -> Option<String> {
+        let (database, sql) = if server.is_postgres {
+            (
+                "postgres",
+                "SELECT min(datname::text) FROM pg_database WHERE NOT datistemplate AND datname <> 'postgres' HAVING count(*) = 1",
+            )
+        } else {
+            (
+                "mysql",
+                "SELECT min(schema_name) FROM information_schema.schemata WHERE schema_name NOT IN ('information_schema', 'mysql', 'performance_schema', 'sys') HAVING count(*) = 1",
+            )
+        };
+        self.query(server, database, sql).await.ok()?.ok()?.filter(|name| !name.is_empty())
+    }
+
     /// Returns the database inside a server that most likely has the user's tables.
     pub(super) async fn largest_database(&self, server: &Server) -> Option<String> {
         let (database, sql) = if server.is_postgres {
