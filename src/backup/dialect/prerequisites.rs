@@ -46,7 +46,7 @@ impl<'a> Prerequisites<'a> {
         let has_images = spec.images.keys().any(|name| self.dialect.is_named(name));
         if self.dialect.backup_image.is_some() && !has_images {
             steps.push(format!(
-                "set spec.images.{kind} to the backup image for your server or operator release"
+                r#"set spec.images.{kind} to {{"*": IMAGE}}, with the backup image for your server or operator release"#
             ));
         }
         if needs_verified_storage(kind) && !self.cluster.is_reachable(&self.defaults.name) {

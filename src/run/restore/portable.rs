@@ -78,6 +78,7 @@ fn is_secret_name(name: &str) -> bool {
 /// Whether a field names a Secret or a key in it, as `credentialsSecret` and `topologyKey` do.
 fn is_reference(field: &str) -> bool {
     ["credentials", "encryptionKey", "key", "topologyKey"].contains(&field)
+        || field.ends_with("TopologyKey")
         || field.ends_with("Secret")
         || field.ends_with("Name")
         || field.starts_with("checksum/")
@@ -203,6 +204,7 @@ mod tests {
             "command": ["sh", "-c", "mysqladmin ping -p\"$MYSQL_ROOT_PASSWORD\" --password=$PASSWORD"],
             "image": "mysql:8@sha256:00",
             "topologyKey": "kubernetes.io/hostname",
+            "affinity": {"antiAffinityTopologyKey": "kubernetes.io/hostname"},
             "parameters": {"password_encryption": "scram-sha-256"},
             "pg_hba": ["hostssl all all all password", "host all all all reject"],
         });
