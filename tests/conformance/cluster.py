@@ -17,6 +17,8 @@ from harness.system import Argument, attempt, run, until
 CHAOS_MESH, LITMUS, ARGO = "chaos-mesh", "litmus", "argo"
 CRUNCHY, CLOUDNATIVE_PG, PERCONA, S3 = "postgres-operator", "cnpg-system", "pxc-operator", "s3"
 VELERO = "velero"
+# Percona's operator with all its controllers, for its own namespace. `PERCONA` has only that of restores.
+XTRADB = "percona"
 FLUX, ARGO_CD = "flux-system", "argocd"
 MARIADB, ETCD = "mariadb-operator", "etcd-operator-system"
 # The Deployment of each tool's controller. A tool's name is also its namespace.
@@ -27,6 +29,7 @@ CONTROLLERS = {
     CRUNCHY: "pgo",
     CLOUDNATIVE_PG: "cnpg-controller-manager",
     PERCONA: "percona-xtradb-cluster-operator",
+    XTRADB: "percona-operator-pxc-operator",
     MARIADB: "mariadb-operator",
     ETCD: "etcd-operator-controller-manager",
 }

@@ -23,6 +23,25 @@ spec:
 # The daily experiments start 20 minutes apart, because they share one database.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
+metadata: {name: standby-kill, namespace: cnpg-test}
+spec:
+  hypothesis: After a standby is killed, writes stop for at most 10 s, none is lost, and all instances are ready within five minutes.
+  database: {kind: Cluster.postgresql.cnpg.io, name: test-cluster}
+  targets: Replicas
+  schedules: [{schedule: "0 3 * * *"}]
+  native: {podDelete: {grace: 1s}}
+  backup: {before: IfStale, maxAge: 24h}
+  safety:
+    minHealthy: 2
+    probes:
+      - name: writes
+        interval: 1s
+        sql: {mode: WriteThenRead}
+  objectives: {maxDowntime: 10s}
+  recovery: {deadline: 5m}
+---
+apiVersion: firebreak.dev/v1alpha1
+kind: SanctionedExperiment
 metadata: {name: standby-failure, namespace: cnpg-test}
 spec:
   hypothesis: While a standby is down for a minute, writes are 99.9% available, 99% of them take at most 500 ms, and none is lost.

@@ -3,8 +3,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: cnpg-test-protected}
 spec:
+  edition: 2027
   protects: {namespaces: [kube-system, firebreak, chaos-mesh]}
-  drains: {judgeAs: Maintenance}
   limits:
     protected: true
 ---
@@ -13,8 +13,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: cnpg-test}
 spec:
+  edition: 2027
   protects: {namespaces: [cnpg-test, cnpg-system]}
-  drains: {judgeAs: Maintenance}
   limits:
     maxConcurrent: 1
     maxDuration: 10m
@@ -25,8 +25,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: cnpg-test-database}
 spec:
+  edition: 2027
   protects: {namespaces: [cnpg-test], databases: [Cluster.postgresql.cnpg.io]}
-  drains: {judgeAs: Maintenance}
   limits:
     minHealthy: 2
     maxSharePercent: 34

@@ -27,7 +27,7 @@ metadata: {name: cnpg-test, labels: {kubernetes.io/metadata.name: cnpg-test}}
 ---
 apiVersion: v1
 kind: Namespace
-metadata: {name: cnpg-system, labels: {kubernetes.io/metadata.name: cnpg-system}}
+metadata: {name: cnpg-system, labels: {kubernetes.io/metadata.name: cnpg-system}, annotations: {firebreak.dev/trusted-namespaces: cnpg-test}}
 ---
 apiVersion: v1
 kind: Namespace

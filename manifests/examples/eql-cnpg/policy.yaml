@@ -3,8 +3,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: eql-protected}
 spec:
+  edition: 2027
   protects: {namespaces: [kube-system, firebreak, chaos-mesh, rook-ceph, cnpg-database]}
-  drains: {judgeAs: Maintenance}
   limits:
     protected: true
 ---
@@ -13,8 +13,8 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: eql-database}
 spec:
+  edition: 2027
   protects: {namespaces: [eql-cnpg-cluster-projvol], databases: [Cluster.postgresql.cnpg.io]}
-  drains: {judgeAs: Maintenance}
   limits:
     minHealthy: 2
     maxPods: 1

@@ -1,17 +1,15 @@
-# Causes an outage, because nothing promotes the secondary. It runs only on request. The server generates its own certificate, so
-# the probe cannot verify it.
+# It runs only on request. The server generates its own certificate, so the probe cannot verify it.
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
-metadata: {name: primary-delete, namespace: default}
+metadata: {name: secondary-delete, namespace: default}
 spec:
-  hypothesis: After the primary is deleted during writes, it accepts writes again within three minutes, and both members have every acknowledged row.
+  hypothesis: After the secondary is deleted during writes, they stop for at most 10 s, and both members have every acknowledged row.
   database: {kind: StatefulSet, name: mysql}
-  targets: Primary
+  targets: Replicas
   native: {podDelete: {count: 1}}
   load: {connections: 3, writesPerSecond: 30}
   safety:
     minHealthy: 1
-    maxNoPrimary: 3m
     probes:
       - name: writes
         interval: 1s
@@ -24,5 +22,5 @@ spec:
           username: root
           passwordKey: mysql-root-password
           tls: Encrypt
-  objectives: {maxDowntime: 3m}
+  objectives: {maxDowntime: 10s}
   recovery: {deadline: 5m}

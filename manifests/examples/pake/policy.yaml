@@ -3,19 +3,21 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: pake-protected}
 spec:
+  edition: 2027
   protects: {namespaces: [kube-system, firebreak, chaos-mesh, monitoring]}
-  drains: {judgeAs: Maintenance}
   limits:
     protected: true
 ---
-# Bounds every fault. Only the region drill needs the 30 minutes.
+# Bounds every fault. Only the region drill needs the 30 minutes. A partition from a dependency hits every pod of its workload, so
+# these policies lift the edition's limit of half.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: pake}
 spec:
+  edition: 2027
   protects: {namespaces: [database, pake-api, pake-ai]}
-  drains: {judgeAs: Maintenance}
   limits:
+    maxSharePercent: 100
     maxConcurrent: 1
     maxDuration: 30m
     maxDurations: {NetworkPartition: 10m, CpuStress: 15m, MemoryStress: 15m}
@@ -25,29 +27,32 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: pake-api}
 spec:
+  edition: 2027
   protects: {namespaces: [pake-api]}
-  drains: {judgeAs: Maintenance}
   limits:
     minHealthy: 2
+    maxSharePercent: 100
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: pake-ai}
 spec:
+  edition: 2027
   protects: {namespaces: [pake-ai]}
-  drains: {judgeAs: Maintenance}
   limits:
     minHealthy: 1
+    maxSharePercent: 100
 ---
 # One member stays up, and so one region. Only a sanctioned run may hit a primary.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: pake-databases}
 spec:
+  edition: 2027
   protects: {namespaces: [database], databases: ["*"]}
-  drains: {judgeAs: Maintenance}
   limits:
     minHealthy: 1
+    maxSharePercent: 67
     database: {primary: Never, primaryInRuns: WithHealthyStandby, quorum: Keep, state: Healthy}
 ---
 # No operator runs this PostgreSQL. The profile declares that the stack's failover controller can promote a replica.

@@ -764,6 +764,49 @@ kind: Service
 metadata: {name: pake-ai, namespace: pake-ai}
 spec: {selector: {app: pake-ai-worker}, ports: [{port: 8080}]}
 ---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: egress-proxy, namespace: pake-ai, labels: {app: egress-proxy}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: egress-proxy}}
+  template:
+    metadata: {labels: {app: egress-proxy}}
+    spec:
+      containers: [{name: proxy, image: 'docker.io/envoyproxy/envoy:v1.31.2', ports: [{containerPort: 8080}]}]
+status: {replicas: 1, readyReplicas: 1, availableReplicas: 1}
+---
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata:
+  name: egress-proxy-6hxk2vq9w
+  namespace: pake-ai
+  ownerReferences: [{apiVersion: apps/v1, kind: Deployment, name: egress-proxy, controller: true}]
+spec: {replicas: 1, selector: {matchLabels: {app: egress-proxy, pod-template-hash: 6hxk2vq9w}}}
+status: {replicas: 1, readyReplicas: 1, availableReplicas: 1}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: egress-proxy-6hxk2vq9w-r4tzn
+  namespace: pake-ai
+  labels: {app: egress-proxy, pod-template-hash: 6hxk2vq9w}
+  ownerReferences: [{apiVersion: apps/v1, kind: ReplicaSet, name: egress-proxy-6hxk2vq9w, controller: true}]
+spec:
+  nodeName: app-us-east-1b
+  containers: [{name: proxy, image: 'docker.io/envoyproxy/envoy:v1.31.2', ports: [{containerPort: 8080}]}]
+status: {phase: Running, podIP: 10.42.3.60, conditions: [{type: Ready, status: 'True'}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: ai-api, namespace: pake-ai}
+spec: {selector: {app: egress-proxy}, ports: [{port: 80, targetPort: 8080}]}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: s3, namespace: pake-ai}
+spec: {selector: {app: egress-proxy}, ports: [{port: 80, targetPort: 8080}]}
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {name: pake-api, namespace: pake-api}

@@ -3,30 +3,32 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: percona-protected}
 spec:
+  edition: 2027
   protects: {namespaces: [kube-system, firebreak, litmus, minio]}
-  drains: {judgeAs: Maintenance}
   limits:
     protected: true
 ---
-# One short fault at a time, within the PodDisruptionBudgets.
+# One short fault at a time, within the PodDisruptionBudgets. The operator's only pod may be deleted.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: percona}
 spec:
+  edition: 2027
   protects: {namespaces: [percona]}
-  drains: {judgeAs: Maintenance}
   limits:
     maxConcurrent: 1
     maxDuration: 10m
     respectBudgets: true
+    minHealthy: 0
+    maxSharePercent: 100
 ---
 # Two of the three members stay up, and no fault overlaps a backup.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: percona-database}
 spec:
+  edition: 2027
   protects: {namespaces: [percona], databases: [PerconaXtraDBCluster]}
-  drains: {judgeAs: Maintenance}
   limits:
     minHealthy: 2
     database: {primary: Never, primaryInRuns: WithHealthyStandby, quorum: Keep, state: Healthy}

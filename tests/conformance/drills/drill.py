@@ -17,12 +17,13 @@ LEFTOVER_KINDS = "pods,jobs,statefulsets,services,secrets,configmaps,persistentv
 class Namespace:
     """Holds the database `source` of a kind such as `clusters.postgresql.cnpg.io`."""
 
-    def __init__(self, cluster: Cluster, kind: str, resource: str) -> None:
+    def __init__(self, cluster: Cluster, kind: str, resource: str, name: str = "") -> None:
         self.cluster = cluster
         self.kind = kind
         self.resource = resource
-        self.name = f"drills-{secrets.token_hex(3)}"
-        cluster.kubectl("create", "namespace", self.name)
+        self.name = name or f"drills-{secrets.token_hex(3)}"
+        if not cluster.get("namespace", self.name):
+            cluster.kubectl("create", "namespace", self.name)
         until("the default ServiceAccount", lambda: self.kubectl("get", "serviceaccount", "default"))
         self.kubectl("apply", f"--filename={REPOSITORY}/manifests/probes.yaml")
         self.bind()

@@ -2,15 +2,19 @@
 
 import time
 from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 
-from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
-from conformance.drills.library.conftest import add_sized_volumes
-from conformance.drills.library.databases import CloudNativePG
-from conformance.drills.library.stack import SIZED, experiment_in
-from harness import images
+from conformance.cluster import CLOUDNATIVE_PG, PERCONA, S3, XTRADB, Cluster
+from conformance.conftest import path_from
+from conformance.drills.library.conftest import ZONES, S, add_sized_volumes
+from conformance.drills.library.databases import REGION, CloudNativePG, Galera, MySQL, WithReplicaCluster
+from conformance.drills.library.stack import SIZED, Stack, experiment_in
+from conformance.drills.replicated import CLUSTERS
+from harness import images, workers
 from harness.advice import Shell
 from harness.node import Node, Object
 from harness.runs import outcome
@@ -36,46 +40,66 @@ class OnOneNode(CloudNativePG):
         time.sleep(2)
         return any(write.acknowledged for write in self.writes()[written:])
 
-    def run_and_kill(self, objects: list[Object], node: Node) -> Object:
-        is_killed = False
 
-        def kill(run: Object) -> None:
-            nonlocal is_killed
-            if run["status"]["phase"] == "Active" and not is_killed:
-                is_killed = True
-                time.sleep(5)
-                node.run("sh", "-c", KILL)
+def run_and_kill(stack: Stack, objects: list[Object], node: Node, kill: str = KILL) -> Object:
+    is_killed = False
 
-        status = self.run(objects, kill, duration=60)
-        assert is_killed
-        return status
+    def meanwhile(run: Object) -> None:
+        nonlocal is_killed
+        if run["status"]["phase"] == "Active" and not is_killed:
+            is_killed = True
+            time.sleep(5)
+            node.run("sh", "-c", kill)
+
+    status = stack.run(objects, meanwhile, duration=60)
+    assert is_killed
+    return status
+
+
+def assert_no_ballast(node: Node) -> None:
+    assert "firebreak-ballast" not in node.run("sh", "-c", "ls -l /proc/[0-9]*/fd/3 /shared/sized-* 2>&1 || true")
+    assert node.run("sh", "-c", f"df /shared/{SIZED}-* | grep -E '(9[0-9]|100)%' || true") == ""
 
 
 @pytest.fixture(scope="module")
-def database(with_storage: Cluster, node: Node) -> Iterator[OnOneNode]:
+def guarded(with_storage: Cluster, node: Node) -> Iterator[Cluster]:
     node.load(images.kubectl(node.state / "kubectl-image"))
     add_sized_volumes(node)
-    database = OnOneNode(with_storage)
-    database.prepare()
-    database.deploy()
-    database.start_client()
-    with_storage.kubectl("label", "namespace", database.name, "firebreak.dev/runs=enabled")
-    with with_storage.fully_guarded():
+    with with_storage.fully_guarded("runs.nodes=true", edition=True):
+        yield with_storage
+
+
+@contextmanager
+def deployed(stack: S) -> Iterator[S]:
+    stack.prepare()
+    stack.cluster.kubectl("label", "namespace", stack.name, "firebreak.dev/runs=enabled")
+    stack.deploy()
+    stack.start_client()
+    yield stack
+    stack.cluster.kubectl("delete", "emergencystops", "--all")
+    deletion = f"kubectl delete namespace {stack.name} --timeout=4m"
+    with TemporaryDirectory() as directory:
+        Shell(stack.cluster.enter, Path(directory)).delete_as_advised(deletion)
+
+
+@pytest.fixture(scope="module")
+def database(guarded: Cluster) -> Iterator[OnOneNode]:
+    with deployed(OnOneNode(guarded)) as database:
         yield database
-    database.delete()
 
 
-@pytest.mark.parametrize("key", ["C17", "C21", "C29", "C30"])
+@pytest.mark.parametrize("key", ["C15", "C16", "C17", "C20", "C21", "C29", "C30"])
 def test_change_is_gone(key: str, database: OnOneNode, node: Node) -> None:
     password = database.password()
-    status = database.run_and_kill(database.draft(key), node)
+    status = run_and_kill(database, database.draft(key), node)
     assert outcome(status) == "Aborted (InjectionFailed)", status["message"]
     says_reverted = any("fault reverted" in entry["what"] for entry in status["timeline"])
     assert says_reverted == (key in ("C29", "C30"))
     assert database.password() == password
     assert database.get("secret", "source-server")
     assert database.query("SELECT pid FROM pg_locks WHERE mode = 'AccessExclusiveLock'") == []
-    assert node.run("sh", "-c", f"df /shared/{SIZED}-* | grep '9[0-9]%' || true") == ""
+    assert int(*database.query("SELECT count(*) FROM pg_stat_activity WHERE usename = 'app'")) < 10
+    assert_no_ballast(node)
     until("the client to write", database.accepts_client, timeout=30)
 
 
@@ -83,7 +107,7 @@ def test_failed_undo_is_reported_with_a_repair_that_works(database: OnOneNode, n
     objects, notes = database.init("experiment", "--library", "C30")
     assert "is locked out for the whole fault" in notes
     experiment_in(objects)["spec"]["template"]["metadata"]["annotations"]["firebreak.dev/undo"] = "false"
-    status = database.run_and_kill(objects, node)
+    status = run_and_kill(database, objects, node)
     assert outcome(status) == "Error (FaultMayRemain)", status["message"]
     assert not any("reverted" in entry["what"] for entry in status["timeline"])
     assert not database.accepts_client()
@@ -93,3 +117,51 @@ def test_failed_undo_is_reported_with_a_repair_that_works(database: OnOneNode, n
     shell.run(status["message"].partition("To repair it: ")[2])
     until("the client to write", database.accepts_client, timeout=60)
     database.cluster.kubectl("delete", "emergencystops", "--all")
+
+
+def test_ballast_of_mysql_is_gone(guarded: Cluster, node: Node) -> None:
+    node.load(images.mysql())
+    with deployed(MySQL(guarded)) as mysql:
+        for key in ("M09", "M10"):
+            assert outcome(run_and_kill(mysql, mysql.draft(key), node)) == "Aborted (InjectionFailed)"
+            assert_no_ballast(node)
+
+
+@pytest.fixture(scope="module")
+def with_workers(guarded: Cluster, node: Node) -> Iterator[Cluster]:
+    tools = path_from("CONFORMANCE_TOOLS")
+    assert tools
+    archives = [node.state / "kubectl-image/image.tar", images.database("mariadb")]
+    with workers.joined(node, ZONES, [*archives, *(tools / CLOUDNATIVE_PG).glob("*.tar")]) as names:
+        for worker, zone in zip(names, ZONES, strict=True):
+            node.kubectl("label", "node", worker, f"{REGION}={zone}")
+        yield guarded
+
+
+def test_ballast_of_galera_is_gone_and_a_stopped_kubelet_is_reported(with_workers: Cluster, node: Node) -> None:
+    if {PERCONA, XTRADB} & with_workers.versions().keys():
+        pytest.skip("Galera's CRDs would replace those of Percona; select other tools with TOOL")
+    node.load(images.mysql())
+    with deployed(Galera(with_workers)) as galera:
+        assert outcome(run_and_kill(galera, galera.draft("P20"), node)) == "Aborted (InjectionFailed)"
+        assert_no_ballast(node)
+
+        is_stopped = "busybox ps -o stat,comm | grep -q '^T.*kubelet'"
+        kill = f"until {is_stopped}; do sleep 1; done; kill -KILL $(busybox ps | awk '/[p]idof kubelet/ {{print $1}}')"
+        try:
+            status = run_and_kill(galera, galera.draft("P15"), node, kill)
+            node.run("sh", "-c", is_stopped)
+        finally:
+            node.run("sh", "-c", "kill -CONT $(busybox pidof kubelet)")
+        assert outcome(status) == "Error (FaultMayRemain)", status["message"]
+        assert "pkill -CONT kubelet" in status["message"]
+
+
+def test_fence_of_a_region_drill_is_reported(with_workers: Cluster, node: Node) -> None:
+    with deployed(WithReplicaCluster(with_workers)) as pair:
+        objects = pair.draft("C32")
+        experiment_in(objects)["spec"]["recovery"]["deadline"] = "20s"
+        status = run_and_kill(pair, objects, node)
+        assert "cnpg.io/fencedInstances" in pair.get(CLUSTERS, "source")["metadata"]["annotations"]
+        assert outcome(status) == "Error (FaultMayRemain)", status["message"]
+        assert "cnpg.io/fencedInstances" in status["message"]

@@ -10,6 +10,8 @@ from harness import conda, debian, programs
 from harness.system import E2E, cached, run
 
 ARCHITECTURE = {"x86_64": "amd64", "aarch64": "arm64"}
+MYSQL = "docker.io/bitnamilegacy/mysql:8.4.5"
+AWS_CLI = "docker.io/amazon/aws-cli:2.27.0"
 
 
 def database(name: str) -> Path:
@@ -40,6 +42,8 @@ def _sleeper(directory: Path, names: list[str]) -> Path:
 
 def kubectl(directory: Path) -> Path:
     """Returns the archive of BusyBox with kubectl, under the names that the library's Jobs use."""
+    if (directory / "image.tar").exists():
+        return directory / "image.tar"
     files = directory / "files"
     commands = files / "usr/bin"
     commands.mkdir(parents=True)
@@ -72,19 +76,56 @@ def mysql() -> Path:
     def build(directory: Path) -> None:
         files = directory / "files"
         run("cp", "--archive", "--link", debian.root("proxy"), files)
-        for package in ("mysql-server=8.4.2", "mysql-client=8.4.2", "awscli=2"):
+        for package in ("mysql-server=8.4.2", "mysql-client=8.4.2"):
             run("cp", "--archive", "--link", conda.environment(package), files / "opt" / package.split("=")[0])
         (files / "usr/bin/mysqld").symlink_to("/opt/mysql-server/bin/mysqld")
         for program in ("mysql", "mysqladmin", "mysqldump"):
             (files / "usr/bin" / program).symlink_to(f"/opt/mysql-client/bin/{program}")
-        aws = files / "usr/bin/aws"
-        aws.write_text('#!/bin/sh\nAWS_EC2_METADATA_DISABLED=true exec /opt/awscli/bin/python -m awscli "$@"\n')
-        aws.chmod(0o755)
-        names = ["docker.io/bitnamilegacy/mysql:8.4.5", "docker.io/amazon/aws-cli:2.27.0", "haproxy:e2e"]
+        _add_aws(files)
+        names = [MYSQL, AWS_CLI, "haproxy:e2e"]
         _write(directory, files, names, "bash", "-c", script)
         shutil.rmtree(files)
 
     return cached(f"image-mysql-{_digest(script)}", build) / "image.tar"
+
+
+def with_scripts(files: Path, names: list[str], scripts: dict[str, str], *entrypoint: str) -> Path:
+    """Returns the archive of a root file system with scripts of pods/ added to it, by their paths in the image."""
+    texts = {path: (E2E / "pods" / script).read_text() for path, script in scripts.items()}
+
+    def build(directory: Path) -> None:
+        copy = directory / "files"
+        run("cp", "--archive", "--link", files, copy)
+        for path, text in texts.items():
+            (copy / path).write_text(text)
+            (copy / path).chmod(0o755)
+        _write(directory, copy, names, *entrypoint)
+        shutil.rmtree(copy)
+
+    return cached(f"image-scripts-{_digest(repr([files, names, texts, entrypoint]))}", build) / "image.tar"
+
+
+def postgres_with_aws() -> Path:
+    """Returns the root file system of Debian's PostgreSQL, with the AWS CLI, and the user of the official image."""
+
+    def build(directory: Path) -> None:
+        files = directory / "files"
+        run("cp", "--archive", debian.root("postgres"), files)
+        run("sed", "--in-place", "-E", "s/^postgres:x:[0-9]+:[0-9]+/postgres:x:999:999/", files / "etc/passwd")
+        run("install", "--directory", "--mode=1777", files / "var/lib/postgresql", files / "run/postgresql")
+        for program in (files / "usr/lib/postgresql/15/bin").iterdir():
+            (files / "usr/bin" / program.name).unlink(missing_ok=True)
+            (files / "usr/bin" / program.name).symlink_to(Path("/") / program.relative_to(files))
+        _add_aws(files)
+
+    return cached(f"postgres-aws-{debian.root('postgres').parent.name}", build) / "files"
+
+
+def _add_aws(files: Path) -> None:
+    run("cp", "--archive", "--link", conda.environment("awscli=2"), files / "opt/awscli")
+    aws = files / "usr/bin/aws"
+    aws.write_text('#!/bin/sh\nAWS_EC2_METADATA_DISABLED=true exec /opt/awscli/bin/python -m awscli "$@"\n')
+    aws.chmod(0o755)
 
 
 def _digest(text: str) -> str:

@@ -13,6 +13,7 @@ from contextlib import suppress
 from typing import Any
 
 INTERVAL = 0.1
+USER = os.environ.get("PGUSER", "app")
 DATABASE = os.environ.get("PGDATABASE", "app")
 
 
@@ -23,7 +24,7 @@ def connect(engine: str, host: str) -> Any:
 
         # The timeout applies to unacknowledged packets, so a dead server is noticed and a slow one is not.
         connection = psycopg2.connect(
-            host=host, user="app", password="app", dbname=DATABASE, connect_timeout=5, tcp_user_timeout=300
+            host=host, user=USER, password="app", dbname=DATABASE, connect_timeout=5, tcp_user_timeout=300
         )
         connection.autocommit = True
         return connection

@@ -1,12 +1,13 @@
 """Three workers in three regions, every guard on, and the databases, which start when a test needs them."""
 
+import secrets
 from collections.abc import Iterator
 from typing import TypeVar
 
 import pytest
 import yaml
 
-from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, PERCONA, Cluster
+from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, PERCONA, XTRADB, Cluster
 from conformance.conftest import path_from
 from conformance.drills.library.databases import (
     REGION,
@@ -24,7 +25,7 @@ from harness.node import Node
 
 S = TypeVar("S", bound=Stack)
 ZONES = ["a", "b", "c"]
-SIZED_VOLUMES = 24
+SIZED_VOLUMES = 36
 
 
 class Stacks:
@@ -38,7 +39,7 @@ class Stacks:
     def get(self, kind: type[S]) -> S:
         stack = next(stack for stack in self.all if type(stack) is kind)
         assert isinstance(stack, kind)
-        if kind is Galera and PERCONA in stack.cluster.versions():
+        if kind is Galera and {PERCONA, XTRADB} & stack.cluster.versions().keys():
             pytest.skip(f"Galera's CRDs would replace those of {PERCONA}; select other tools with TOOL")
         if stack not in self.deployed:
             self.deployed.append(stack)
@@ -53,12 +54,14 @@ class Stacks:
 
 
 def add_sized_volumes(node: Node) -> None:
+    """Adds volumes that no earlier test has used."""
+    batch = secrets.token_hex(2)
     spec = {"storageClassName": SIZED, "accessModes": ["ReadWriteOnce"], "capacity": {"storage": "1Gi"}}
     volumes = []
     for index in range(SIZED_VOLUMES):
-        path = f"/shared/{SIZED}-{index}"
+        path = f"/shared/{SIZED}-{batch}-{index}"
         node.run("mount", "--mkdir", "--types=tmpfs", "--options=size=1G,mode=777", "tmpfs", path)
-        head = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"{SIZED}-{index}"}}
+        head = {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"{SIZED}-{batch}-{index}"}}
         volumes.append(head | {"spec": spec | {"hostPath": {"path": path}}})
     node.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
 

@@ -37,7 +37,8 @@ def shorten(spec: Object, duration: int) -> None:
         fault["duration"] = f"{duration}s"
     if memory := fault.get("stressors", {}).get("memory"):
         memory["size"] = "1%"
-    for container in fault.get("template", {}).get("spec", {}).get("containers", []):
+    pod = fault.get("template", {}).get("spec", {})
+    for container in [*pod.get("initContainers", []), *pod.get("containers", [])]:
         if "volumeMounts" in container:
             # The volumes here are in memory, so what a Job writes counts against its limit.
             container["resources"]["limits"]["memory"] = "2Gi"

@@ -20,7 +20,11 @@ fn commands_of_each_readme_succeed() {
         sources("manifests/examples").into_iter().filter(|file| file.path.ends_with("README.md"));
     let mut count = 0;
     for page in pages {
-        let blocks = page.text.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next());
+        // The conformance tests run the sections that need a cluster.
+        let live =
+            ["\n## Add backups", "\n## Run it"].iter().find_map(|heading| page.text.find(heading));
+        let offline = page.text.split_at(live.unwrap_or(page.text.len())).0;
+        let blocks = offline.split("```sh\n").skip(1).filter_map(|rest| rest.split("```").next());
         for command in
             blocks.flat_map(str::lines).filter_map(|line| line.strip_prefix("firebreak "))
         {

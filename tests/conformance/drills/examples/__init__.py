@@ -1,0 +1,1 @@
+"""The stacks of manifests/examples, run as their READMEs say."""
