@@ -114,7 +114,7 @@ def test_eql_cnpg(guarded: Cluster, tmp_path: Path) -> None:
 
     for command in stack.commands("Add backups"):
         plan = stack.shell.run(command.replace("--bucket", f"--endpoint-url {ENDPOINT} --bucket"))
-    stack.shell.follow(plan, "kubectl")
+    stack.shell.run(plan[plan.index("\nkubectl ") : plan.rindex("\nEOF\n") + len("\nEOF")])
     stack.wait_for_backup()
     stack.kubectl("wait", "--for=condition=Ready", CLUSTERS, "--all", "--timeout=5m")
 

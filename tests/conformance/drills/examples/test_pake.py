@@ -17,6 +17,7 @@ pytestmark = pytest.mark.tools(S3)
 
 POSTGRES = [f"pake-postgresql-{role}" for role in ("primary", "replica-eu", "replica-ap")]
 REDIS = ["pake-redis-master", "pake-redis-replicas"]
+PYTHON = "docker.io/library/python:3.13-alpine"
 WORKERS = "http://pake-ai.pake-ai:8080/health"
 
 
@@ -25,7 +26,7 @@ def psql(statement: str) -> list[str]:
 
 
 def deploy_databases(stack: Example, node: Node) -> None:
-    names = ["postgres:15-alpine", "docker.io/library/python:3.13-alpine"]
+    names = ["postgres:15-alpine", PYTHON]
     entrypoint = "usr/bin/docker-entrypoint.sh"
     scripts = {entrypoint: "postgres-replica-entrypoint"}
     node.load(images.with_scripts(images.postgres_with_aws(), names, scripts, f"/{entrypoint}"))
@@ -62,7 +63,7 @@ def deploy_application(stack: Example) -> None:
         pod = deployment["spec"]["template"]["spec"]
         pod |= {"securityContext": {"runAsUser": 1000}, "volumes": [{"name": "pods", "configMap": {"name": "pods"}}]}
         pod["containers"][0] |= {
-            "image": "postgres:e2e",
+            "image": PYTHON,
             "command": ["python3", "/pods/fallback.py"],
             "volumeMounts": [{"name": "pods", "mountPath": "/pods"}],
             "readinessProbe": {"tcpSocket": {"port": 8080}, "periodSeconds": 2},
