@@ -169,6 +169,7 @@ fn deletion_by_a_running_job_is_not_a_second_experiment() {
 fn job_of_a_run_may_delete_only_the_member_that_it_was_judged_to_take_down() {
     let decision = |target: &str, takes_down: Value, run: Value| {
         let mut running = job("sleep 1", &json!({"active": 1})).value().clone();
+        running["metadata"]["labels"] = json!({"firebreak.dev/run-uid": "4f1c"});
         running["metadata"]["annotations"] =
             json!({"firebreak.dev/target": target, "firebreak.dev/takes-down": takes_down});
         let owner =
