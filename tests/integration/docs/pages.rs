@@ -16,7 +16,7 @@ use crate::support::source::{pages, root, rust_sources, source};
 
 const ERROR_MESSAGES_PAGE: &str = "docs/runbook/error-messages.md";
 const SECURITY_PAGE: &str = "docs/reference/security.md";
-const RUNS_PAGE: &str = "docs/reference/runs.md";
+const RUNS_PAGE: &str = "docs/reference/run-outcomes.md";
 
 /// Returns the inline code spans of a line.
 fn quoted(line: &str) -> impl Iterator<Item = &str> {
@@ -83,7 +83,7 @@ fn documented_messages_exist_in_the_source() {
     );
 }
 
-/// Abort reasons are documented on a separate page.
+/// The reasons of aborts and of restore drills have tables of their own.
 #[test]
 fn every_run_outcome_and_reason_is_documented() {
     let source = source("src/cluster/telemetry/metrics/zero_init.rs").text;
@@ -100,7 +100,7 @@ fn every_run_outcome_and_reason_is_documented() {
     }
     assert!(actual.len() > 30, "{actual:?}");
     let rows = table(RUNS_PAGE, "<!-- reasons -->");
-    let documented = rows.iter().flat_map(|[outcome, reasons, _]| {
+    let documented = rows.iter().flat_map(|[reasons, outcome, _]| {
         let outcome = outcome.trim_matches('`');
         quoted(reasons).map(|reason| [outcome.to_owned(), reason.to_owned()])
     });

@@ -323,16 +323,12 @@ fn acceptance_needs_a_known_reason_an_explanation_and_a_future_expiry() {
 
 #[test]
 fn page_gives_the_severity_of_every_reason() {
-    let page = source("docs/reference/risk-rules.md").text;
+    let page = source("docs/reference/findings.md").text;
     assert!(reasons().len() > 30);
     for (name, severity) in reasons() {
-        let loss = (2..)
-            .zip(["NodeLoss", "ZoneLoss", "RegionLoss"])
-            .find_map(|(column, prefix)| Some((column, name.strip_prefix(prefix)?)));
-        let (column, name) = loss.unwrap_or((2, &name));
         let row = page.lines().find(|line| line.starts_with(&format!("| `{name}` |")));
         assert_eq!(
-            row.and_then(|row| row.split('|').nth(column)).map(str::trim),
+            row.and_then(|row| row.split('|').nth(2)).map(str::trim),
             Some(&*severity),
             "{name}"
         );
