@@ -1,8 +1,8 @@
-//! Names that have been replaced keep working, but only the page on upgrades explains them.
+//! Names that have been replaced keep working, but only the page on older upgrades explains them.
 
 use crate::source::{pages, source};
 
-const UPGRADING: &str = "docs/upgrading.md";
+const UPGRADING: &str = "docs/reference/older-upgrades.md";
 
 /// Heading of the last release that had only the old names. The changelog may use them from there on.
 const LAST_OLD_RELEASE: &str = "## 0.4.0";

@@ -138,7 +138,7 @@ def test_output_is_compared_without_times_and_generated_names() -> None:
         ("experiments", "replica-loss"),
         ("history", "route"),
         ("teams", "teams"),
-        ("suites", "suite"),
+        ("experiments", "suite"),
         ("policies", "policies/production"),
         ("policies", "policies/tests"),
     ],

@@ -287,8 +287,9 @@ fn check_warns_of_a_probe_that_cannot_measure_the_objective() {
 
 #[test]
 fn suite_of_the_guide_is_valid() {
-    let page = source("docs/guides/suites.md").text;
-    let example = page.split("```").find_map(|block| block.strip_prefix("yaml\n")).unwrap();
+    let page = source("docs/guides/experiments.md").text;
+    let mut blocks = page.split("```").filter_map(|block| block.strip_prefix("yaml\n"));
+    let example = blocks.find(|block| block.contains("kind: ExperimentSuite")).unwrap();
     assert_has(
         &TempDir::with(&[("suite.yaml", example)]).run(&["check", "suite.yaml"]),
         0,

@@ -16,6 +16,7 @@ use crate::support::source::{pages, root, rust_sources, source};
 
 const ERROR_MESSAGES_PAGE: &str = "docs/runbook/error-messages.md";
 const SECURITY_PAGE: &str = "docs/reference/security.md";
+const ROLES_PAGE: &str = "docs/reference/roles.md";
 const RUNS_PAGE: &str = "docs/reference/run-outcomes.md";
 
 /// Returns the inline code spans of a line.
@@ -211,11 +212,11 @@ fn documented_rbac_rules_match_the_manifests() {
         actual.extend(rules.map(|rule| [role_label(it, &all), label(rule)]));
     }
     let rows = ["<!-- user roles -->", "<!-- server roles -->"]
-        .map(|mark| table(SECURITY_PAGE, mark))
+        .map(|mark| table(ROLES_PAGE, mark))
         .concat();
     assert!(rows.iter().all(|[.., purpose]| !purpose.is_empty()));
     let documented = rows.into_iter().map(|[role, rule, _]| [role, rule]);
-    assert_same_rows(SECURITY_PAGE, &documented.collect(), &actual);
+    assert_same_rows(ROLES_PAGE, &documented.collect(), &actual);
 }
 
 /// The page removes the rule by its index, 0.

@@ -38,7 +38,6 @@ fn policy_page_commands_match_their_output() {
 fn backup_rule_and_experiment_page_commands_match_their_output() {
     check_page("docs/guides/backups.md");
     check_page("docs/guides/restore-drills.md");
-    check_page("docs/guides/suites.md");
     check_page("docs/guides/drains.md");
     check_page("docs/reference/databases.md");
     check_page("docs/guides/risks.md");
