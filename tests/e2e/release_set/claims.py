@@ -82,7 +82,7 @@ CLAIMS = [
     Claim("It knows the primary and the quorum of the common operators and charts", [QUICK_START, KILLS]),
     Claim("For another system, write a profile of ten lines", [PROFILE]),
     Claim("It understands Chaos Mesh, Litmus, Argo Workflows", [FLUX, LITMUS, ARGO_WORKFLOWS]),
-    Claim("deletions are allowed. Kept volumes outlive a deletion", [UNDELETE_AFTER_OUTAGE]),
+    Claim("deletions are allowed. A database that is deleted meanwhile keeps its volumes", [UNDELETE_AFTER_OUTAGE]),
     Claim(
         "open runs continue under the new leader. If something goes wrong, roll back",
         [UPGRADE_DURING_A_RUN, UPGRADE_WITH_HISTORY],
