@@ -10,6 +10,12 @@ use crate::source::{ProjectFile, pages, source};
 /// The index, from which `.ci/site` derives the table of contents.
 const INDEX: &str = "docs/README.md";
 
+/// The list of the lookup pages, which are outside the contents.
+const LOOKUP: &str = "docs/reference/README.md";
+
+/// The page that lists those for developers.
+const CONTRIBUTING: &str = ".github/CONTRIBUTING.md";
+
 /// Start of a page that only forwards an address that a release prints.
 const FORWARDING_TITLE: &str = "# Moved: ";
 
@@ -87,16 +93,41 @@ fn readme_links_to_the_index() {
     assert!(links(&source("README.md")).iter().any(|link| link.file == INDEX));
 }
 
+/// Returns the files that the items of the lists on a page link to, as `.ci/site` reads them.
+fn listed(path: &str) -> Vec<String> {
+    let mut page = source(path);
+    let items = page.text.lines().map(str::trim_start).filter(|line| line.starts_with("- ["));
+    let items: Vec<&str> = items.collect();
+    page.text = items.join("\n");
+    links(&page).into_iter().map(|link| link.file).collect()
+}
+
+#[test]
+fn contents_have_at_most_27_pages() {
+    let contents = listed(INDEX);
+    assert!((1..=27).contains(&contents.len()), "{INDEX} lists {contents:#?}");
+}
+
+#[test]
+fn index_links_to_the_other_lists() {
+    let linked = links(&source(INDEX));
+    for list in [LOOKUP, CONTRIBUTING] {
+        assert!(linked.iter().any(|link| link.file == list), "{INDEX} has no link to {list}");
+    }
+}
+
 /// The runbook's own page lists the alerts.
 #[test]
-fn index_lists_every_page_once() {
-    let listed = links(&source(INDEX));
+fn every_page_is_listed_once() {
+    let lists = [INDEX, LOOKUP, CONTRIBUTING];
+    let files = lists.map(listed).concat();
     for page in pages() {
-        let is_omitted = ["README.md", INDEX].contains(&page.path.as_str())
+        let is_omitted = page.path == "README.md"
+            || lists.contains(&page.path.as_str())
             || page.path.starts_with("docs/runbook/Firebreak")
             || page.text.starts_with(FORWARDING_TITLE);
-        let count = listed.iter().filter(|link| link.file == page.path).count();
-        assert_eq!(count, usize::from(!is_omitted), "links from {INDEX} to {}", page.path);
+        let count = files.iter().filter(|file| **file == page.path).count();
+        assert_eq!(count, usize::from(!is_omitted), "entries for {} in {lists:?}", page.path);
     }
 }
 
