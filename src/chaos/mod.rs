@@ -236,8 +236,8 @@ pub fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResult {
         ReadFn::Standalone(read) => read(object),
         ReadFn::WithReferences(read) => {
             let with_undo = run_job::with_undo_container(object);
-            let found = read(with_undo.as_ref().unwrap_or(object), referenced)?;
-            Ok(run_job::with_target(found, object))
+            let object = with_undo.as_ref().unwrap_or(object);
+            Ok(run_job::with_target(read(object, referenced)?, object))
         }
     }
 }

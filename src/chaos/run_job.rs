@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
+use super::raw::changed_services;
 use super::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, PodQuery, Selection, Target, Tool,
@@ -116,12 +117,35 @@ pub(super) fn with_target(read: Option<Experiment>, object: &Object) -> Option<E
             field: String::new(),
         });
     }
+    if let Some(own) = declared.faults.first().cloned() {
+        declared.faults.extend(faults_of_services(object, &own));
+    }
     Some(match read {
         Some(read) => {
             Experiment { faults: [read.faults, declared.faults].concat(), declared: true, ..read }
         }
         None => declared,
     })
+}
+
+/// Returns a partition for each Service that a Job changes. Like the Job's `own` fault, it lasts until the deadline.
+fn faults_of_services(job: &Object, own: &Fault) -> Vec<Fault> {
+    let mut services = changed_services(job);
+    if job.annotation(REPLICA_CLUSTER_ANNOTATION).is_some() {
+        // A region drill declares the outage of its database, and then has to redirect the clients to the replica cluster.
+        let namespace = &job.reference().namespace;
+        services.retain(|service| {
+            service.name.is_none() || service.namespace.as_ref() != Some(namespace)
+        });
+    }
+    let faults = services.iter().map(|service| Fault {
+        action: Action::NetworkPartition,
+        effect: Effect::Isolated,
+        aim: FaultTarget::Pods(Target::all_of(service.pods(), "spec.template")),
+        later: false,
+        ..own.clone()
+    });
+    faults.collect()
 }
 
 #[cfg(test)]
@@ -143,5 +167,9 @@ mod tests {
         assert_eq!(actions(NOTHING_TO_UNDO), [Action::ArbitraryCode]);
         assert_eq!(actions("kubectl get pod pg-1"), [Action::ArbitraryCode]);
         assert_eq!(actions("kubectl delete pod pg-1").len(), 2);
+        assert_eq!(
+            actions("kubectl set selector service pg-rw app=pg"),
+            [Action::ArbitraryCode, Action::NetworkPartition]
+        );
     }
 }

@@ -59,10 +59,16 @@ pub(crate) fn preflight_summary(checks: &[CheckStatus]) -> String {
     let checks = checks.iter().filter(|check| !is_remark(check));
     let (passed, unchecked): (Vec<_>, Vec<_>) =
         checks.partition(|check| check.result == CheckOutcome::Good);
-    match unchecked.len() {
-        0 => ALL_PASSED.to_owned(),
-        count => format!("pre-flight checks: {} passed, {count} not checked", passed.len()),
+    if unchecked.is_empty() {
+        return ALL_PASSED.to_owned();
     }
+    let names: Vec<&str> = unchecked.iter().map(|check| check.name.as_str()).collect();
+    format!(
+        "pre-flight checks: {} passed, {} not checked ({})",
+        passed.len(),
+        names.len(),
+        names.join(", ")
+    )
 }
 
 /// Whether an entry of `status.checks` is a remark on the outcome instead of a check.

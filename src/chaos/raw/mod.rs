@@ -20,6 +20,7 @@ mod placement;
 mod workload_spec;
 mod rbac;
 mod script;
+mod services;
 mod node_tools;
 mod volume;
 
@@ -27,6 +28,7 @@ pub(crate) use access::ApiAccess;
 pub use partition::read_opened;
 pub(super) use partition::{read_policy, read_third_party_policy};
 pub(crate) use rbac::{granted_resources, is_granted, is_granted_on};
+pub(super) use services::changed_services;
 pub(super) use workload_spec::{has_known_container, read_suspicion, read_workload};
 
 use crate::base::object::Object;

@@ -9,7 +9,7 @@ use std::sync::{Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use futures::future::join_all;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use super::downtime::{Downtime, STALL};
@@ -42,6 +42,8 @@ pub(super) struct Clients {
     login_timeout: Duration,
     is_faulted: watch::Sender<bool>,
     seen: Mutex<Seen>,
+    /// Signals that a new connection was served after one was not.
+    pub(super) served_again: Notify,
 }
 
 /// What the clients have seen.
@@ -59,6 +61,7 @@ impl Clients {
             settings,
             login_timeout: probe_timeout.max(STALL),
             is_faulted: watch::Sender::new(false),
+            served_again: Notify::new(),
             seen: Mutex::new(Seen {
                 new_connections: downtime,
                 held_connection: downtime,
@@ -108,13 +111,16 @@ impl Clients {
     async fn reconnect(&self, probe: &SqlProbe) {
         self.fault().await;
         let mut limit = STALL;
+        let mut was_interrupted = false;
         loop {
             let started = Instant::now();
+            let mut is_served = false;
             if let Some(mut session) = self.connect(probe).await {
                 self.seen().new_connections.send(Instant::now());
                 let answer = timeout(limit, probe.serve_client(&mut session)).await;
                 limit = if answer.is_err() { (limit * 2).min(MAX_BACKOFF) } else { STALL };
-                if answer == Ok(true) {
+                is_served = answer == Ok(true);
+                if is_served {
                     self.seen().new_connections.answer(Instant::now());
                     session.close().await;
                 } else {
@@ -122,6 +128,10 @@ impl Clients {
                 }
             } else {
                 self.seen().new_connections.fail();
+            }
+            was_interrupted |= !is_served || started.elapsed() >= STALL;
+            if is_served && std::mem::take(&mut was_interrupted) {
+                self.served_again.notify_one();
             }
             sleep_until(started + PACE).await;
         }

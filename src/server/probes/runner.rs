@@ -354,6 +354,13 @@ impl Worker {
         }
     }
 
+    async fn client_served_again(&self) {
+        match &self.clients {
+            Some(clients) => clients.served_again.notified().await,
+            None => pending().await,
+        }
+    }
+
     async fn probe_loop(&self) {
         let mut hung_attempts = 0_u32;
         loop {
@@ -364,6 +371,8 @@ impl Worker {
             tokio::select! {
                 () = sleep_until(started + delay) => {}
                 () = self.wake.notified() => {}
+                // Otherwise the rest of the backoff would count as recovery time.
+                () = self.client_served_again(), if delay > self.rule.interval => {}
             }
         }
     }

@@ -103,6 +103,17 @@ def test_change_is_gone(key: str, database: OnOneNode, node: Node) -> None:
     until("the client to write", database.accepts_client, timeout=30)
 
 
+def test_lost_volume_is_replaced_and_never_called_reverted(database: OnOneNode, node: Node) -> None:
+    claims = set(database.kubectl("get", "pvc", "--output=name").split())
+    kill = "kill -KILL $(grep -las '[/]tmp/injected' /proc/[0-9]*/cmdline | cut -d/ -f3)"
+    status = run_and_kill(database, database.draft("C14"), node, kill)
+    assert outcome(status) == "Aborted (InjectionFailed)", status["message"]
+    assert not any("reverted" in entry["what"] for entry in status["timeline"])
+    until("three members", database.is_whole, timeout=300, interval=3)
+    assert len(claims - set(database.kubectl("get", "pvc", "--output=name").split())) == 1
+    assert database.lost_writes() == []
+
+
 def test_failed_undo_is_reported_with_a_repair_that_works(database: OnOneNode, node: Node, tmp_path: Path) -> None:
     objects, notes = database.init("experiment", "--library", "C30")
     assert "is locked out for the whole fault" in notes

@@ -211,14 +211,16 @@ fn write_totals(
             passed.count()
         )
     };
-    let mut components: BTreeMap<&str, Vec<&Scenario>> = BTreeMap::new();
+    let mut components: BTreeMap<String, (&str, Vec<&Scenario>)> = BTreeMap::new();
     for scenario in scenarios {
         for component in scenario.list_items("affected_components") {
-            components.entry(component).or_default().push(scenario);
+            // The scenarios spell the same component with and without capitals.
+            let entry = components.entry(component.to_lowercase());
+            entry.or_insert((component, Vec::new())).1.push(scenario);
         }
     }
-    writeln!(out)?;
-    for (component, affected) in components {
+    writeln!(out, "\nBy component:")?;
+    for (component, affected) in components.into_values() {
         writeln!(out, "     {component:<40}  {}", totals(&affected))?;
     }
     let automated = scenarios.iter().filter(|it| it.enabled).count();

@@ -5,6 +5,8 @@ use serde_json::{Value, json};
 
 use super::figures::{figures, not_measured};
 use crate::base::identity::{self, REQUESTER};
+use crate::base::object::Object;
+use crate::chaos::{self, Action, Namespaces, PodQuery, ReferencedObjects};
 use crate::cli::report::VERSION;
 use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::run::narrative::is_remark;
@@ -59,8 +61,56 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
         "timeline": timeline.collect::<Vec<_>>(),
         "series": status.series,
     });
+    let job =
+        chaos.filter(|object| object.kind == "Job" && frozen.is_some_and(|it| it.native.is_none()));
+    if let Some(faults) = job.and_then(|job| faults_of_commands(&job.object)) {
+        report["jobFaults"] = json!(faults);
+    }
     if let Some(clients) = &run.clients {
         report["clients"] = json!(clients);
     }
     report
+}
+
+/// Describes what the commands of a Job do, which can reach beyond the pods that the run has chosen.
+fn faults_of_commands(job: &Value) -> Option<Vec<String>> {
+    let experiment =
+        chaos::read(&Object::new(job.clone()).ok()?, ReferencedObjects::NONE).ok()??;
+    let mut lines = Vec::new();
+    for fault in experiment.faults.iter().filter(|fault| fault.action != Action::ArbitraryCode) {
+        for query in fault.pod_target().iter().flat_map(|target| &target.selection.queries) {
+            lines.push(format!("{} of {}", fault.action.name(), describe_pods(query)));
+        }
+    }
+    Some(lines)
+}
+
+fn describe_pods(query: &PodQuery) -> String {
+    let owners = query.owner.as_ref().and_then(|owner| owner.names.as_ref());
+    let pods = match (&query.names, query.addresses.as_ref().or(owners)) {
+        (Some(names), _) => names.join(", "),
+        (None, Some(names)) => format!("the pods of {}", names.join(", ")),
+        (None, None) if query.labels.requirements.is_empty() => "pods".to_owned(),
+        (None, None) => format!("the pods with {}", query.labels),
+    };
+    if let Namespaces::Named(names) = &query.namespaces {
+        return format!("{pods} in {}", names.join(", "));
+    }
+    pods
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cascade_names_the_operator_and_the_primary() {
+        let script = "kubectl delete pod -n operators -l app=operator\nkubectl delete pod pg-1";
+        let job = json!({"apiVersion": "batch/v1", "kind": "Job",
+            "metadata": {"name": "cascade", "namespace": "db", "annotations": {"firebreak.dev/target": "db/pg-1"}},
+            "spec": {"template": {"spec": {"containers": [{"name": "a", "command": ["sh", "-c", script]}]}}}});
+        let expected =
+            ["PodKill of the pods with app=operator in operators", "PodKill of pg-1 in db"];
+        assert_eq!(faults_of_commands(&job).unwrap(), expected);
+    }
 }

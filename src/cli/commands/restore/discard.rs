@@ -97,7 +97,8 @@ impl Restorer<'_, '_> {
                 .is_some_and(|own| own.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain")
             {
                 self.session.say(&format!(
-                    "Its volume {volume} still has the data, because its reclaim policy is Retain."
+                    "Its volume {volume} still has the data, because its reclaim policy is Retain. To delete that too:\n  \
+                     kubectl patch persistentvolume {volume} --patch '{{\"spec\":{{\"persistentVolumeReclaimPolicy\":\"Delete\"}}}}'"
                 ))?;
             }
         }

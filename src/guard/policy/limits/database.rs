@@ -242,6 +242,20 @@ fn replica_label<'a>(writers: &[&'a Pod], replicas: &[&'a Pod]) -> Option<(&'a s
 
 fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
     let minimum = db.limits.min_standbys.unwrap_or(1);
+    let group = db.reached.group;
+    if let Some(labels) = db.context.inventory().missing_failover_controller(group) {
+        return Some(Violation {
+            measured: "0".to_owned(),
+            permitted: minimum.to_string(),
+            message: format!(
+                "{} can hit the primary of {group}, and nothing would promote a standby: no pod has the labels {labels}, which its profile names in failoverBy",
+                db.context.cause()
+            ),
+            remedy: "start the controller that promotes a standby, or correct failoverBy in the DatabaseProfile"
+                .to_owned(),
+            ..db.violation(ReasonCode::StandbysTooFew, "database.minStandbys")
+        });
+    }
     let left = db.reached.impact.standbys_left.unwrap_or(0);
     (left < minimum).then(|| Violation {
         measured: left.to_string(),

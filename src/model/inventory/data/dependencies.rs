@@ -304,6 +304,15 @@ impl Inventory {
             .copied()
     }
 
+    /// Returns the selector in `failoverBy` of a database's profile, if the cluster has no such pod.
+    pub(crate) fn missing_failover_controller(&self, database: &Group) -> Option<LabelSelector> {
+        let labels = database.profile()?.profile.failover_by.clone()?;
+        if self.is_from_manifests() || !operator_pods(labels.clone(), self).is_empty() {
+            return None;
+        }
+        Some(labels)
+    }
+
     /// Returns the pods of a database's proxies and poolers.
     pub(crate) fn proxies_of(&self, id: GroupId) -> Vec<PodId> {
         let Some([database, role]) = self.proxy_labels(id) else {

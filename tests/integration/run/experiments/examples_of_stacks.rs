@@ -77,3 +77,39 @@ fn every_file_is_aimed_at_its_example_and_admitted_today_and_in_five_years() {
         .collect();
     assert_eq!(aimed, admissible);
 }
+
+/// Checks a file of the stack `pake`, after a replacement in that file or in its policies.
+fn check_pake(file: &str, from: &str, to: &str) -> CommandOutput {
+    let [objects, policies] = [file, "policy.yaml"]
+        .map(|name| source(&format!("manifests/examples/pake/{name}")).text.replace(from, to));
+    let directory = TempDir::with(&[("objects.yaml", &objects), ("policy.yaml", &policies)]);
+    let path = directory.path().display();
+    run(&format!(
+        "check {path}/objects.yaml --world=manifests/examples/pake/stack.yaml --policy={path}/policy.yaml {}",
+        TIMES[0]
+    ))
+}
+
+#[test]
+fn job_that_repoints_a_service_is_judged_by_the_pods_behind_it() {
+    let own = r#"set selector service "$SERVICE" "app=$SERVICE-failure""#;
+    assert_output(
+        &check_pake("dependencies.yaml", own, own),
+        1,
+        &["1 of 1 pods of Deployment pake-ai/egress-proxy"],
+    );
+    let primary = "set selector service pake-postgresql-primary app=none --namespace database";
+    assert_output(
+        &check_pake("dependencies.yaml", own, primary),
+        1,
+        &["pods of StatefulSet database/pake-postgresql"],
+    );
+}
+
+#[test]
+fn run_may_not_hit_the_primary_without_its_failover_controller() {
+    let controller = "{app: failover-controller}";
+    assert_output(&check_pake("experiments.yaml", controller, controller), 0, &[]);
+    let missing = check_pake("experiments.yaml", controller, "{app: absent}");
+    assert_output(&missing, 1, &["StandbysTooFew", "no pod has the labels app=absent"]);
+}
