@@ -8,8 +8,29 @@ permissions:
 jobs:
   test:
     uses: ./.github/workflows/test.yml
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - name: Build the command-line tool
+        run: |
+          for arch in aarch64 x86_64; do
+            rustup target add "$arch-apple-darwin"
+            cargo build --locked --release --target "$arch-apple-darwin"
+            mkdir -p "target/macos/$arch"
+            cp "target/$arch-apple-darwin/release/firebreak" "target/macos/$arch/"
+          done
+      - name: Run the demo
+        run: target/macos/aarch64/firebreak demo
+      - uses: actions/upload-artifact@v4
+        with:
+          name: macos
+          path: target/macos
   publish:
-    needs: test
+    needs: [test, macos]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     permissions:
@@ -20,13 +41,19 @@ jobs:
         shell: bash
     env:
       REGISTRY: ${{ vars.REGISTRY }}
-      PROGRAMS: x86_64=target/x86_64/firebreak aarch64=target/aarch64/firebreak
+      PROGRAMS: >-
+        x86_64=target/x86_64/firebreak aarch64=target/aarch64/firebreak
+        darwin-x86_64=target/macos/x86_64/firebreak darwin-aarch64=target/macos/aarch64/firebreak
     steps:
       - name: Check the variables
         run: ': "${REGISTRY:?set the repository variable REGISTRY to HOST/PATH}"'
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/download-artifact@v4
+        with:
+          name: macos
+          path: target/macos
       - uses: actions/setup-go@v7
         with:
           go-version: stable

@@ -22,7 +22,6 @@ const BINARY: &str = env!("CARGO_BIN_EXE_firebreak");
 const VERSION_LOCATIONS: &[(&str, &str)] = &[
     ("Dockerfile", "firebreak:"),
     ("README.md", "firebreak:"),
-    ("docs/development/releasing.md", "firebreak:"),
     ("docs/install.md", "firebreak[:-]"),
     ("docs/guides/ci.md", "(?:sre/firebreak@|rev: )v"),
     ("docs/quick-start.md", "firebreak:"),
@@ -55,10 +54,14 @@ fn run_release_script(dir: &Path, arguments: &[&str], trial: bool) -> CommandOut
 }
 
 /// Runs a trial release, and returns its files and the output of the script.
-fn trial_release(dir: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput) {
+fn trial_release(
+    dir: &TempDir,
+    other_binaries: &[&str],
+) -> (BTreeMap<String, Vec<u8>>, CommandOutput) {
     let out = dir.path().join("out");
     let binary = format!("{ARCH}={BINARY}");
-    let ended = run_release_script(root(), &[&out.to_string_lossy(), &binary], true);
+    let arguments = [&[out.to_str().unwrap(), &binary], other_binaries].concat();
+    let ended = run_release_script(root(), &arguments, true);
     assert_eq!(ended.code, Some(0), "{}", ended.describe());
     let files = fs::read_dir(&out).unwrap().map(|entry| {
         let entry = entry.unwrap();
@@ -72,7 +75,7 @@ fn trial_release(dir: &TempDir) -> (BTreeMap<String, Vec<u8>>, CommandOutput) {
 #[ignore = "needs python3"]
 fn release_has_all_files_with_correct_checksums() {
     let dir = TempDir::with(&[]);
-    let (files, _) = trial_release(&dir);
+    let (files, _) = trial_release(&dir, &[]);
     let binary = format!("firebreak-{VERSION}-linux-{ARCH}");
     let expected = BTreeSet::from([
         "CHANGES.md".to_owned(),
@@ -80,6 +83,7 @@ fn release_has_all_files_with_correct_checksums() {
         "install.yaml".to_owned(),
         "values-gke-autopilot.yaml".to_owned(),
         "values-recommended.yaml".to_owned(),
+        "firebreak.rb".to_owned(),
         "firebreak.yaml".to_owned(),
         format!("kubectl-{binary}.tar.gz"),
         format!("firebreak-{VERSION}-extras.tar.gz"),
@@ -105,11 +109,29 @@ fn release_has_all_files_with_correct_checksums() {
     );
 }
 
+/// The script only copies a binary for macOS, so any file can stand in for one.
+#[test]
+#[ignore = "needs python3"]
+fn formula_and_krew_manifest_name_the_archive_for_macos() {
+    let dir = TempDir::with(&[("mac", "not a real binary")]);
+    let given = format!("darwin-aarch64={}", dir.path().join("mac").display());
+    let (files, _) = trial_release(&dir, &[&given]);
+    let text = |name: &str| String::from_utf8_lossy(&files[name]);
+    let archive = format!("kubectl-firebreak-{VERSION}-darwin-aarch64.tar.gz");
+    let sums = text("SHA256SUMS");
+    let sum = sums.lines().find_map(|line| line.strip_suffix(&archive)).unwrap().trim();
+    let formula = text("firebreak.rb");
+    let (_, for_macos) = formula.split_once("  on_macos do\n    on_arm do\n").unwrap();
+    let (for_macos, _) = for_macos.split_once("    end\n  end\n  on_linux do\n").unwrap();
+    assert!(for_macos.ends_with(&format!("{archive}\"\n      sha256 \"{sum}\"\n")), "{formula}");
+    assert!(text("firebreak.yaml").contains("{os: darwin, arch: arm64}"));
+}
+
 #[test]
 #[ignore = "needs helm python3"]
 fn release_has_a_package_of_the_chart() {
     let dir = TempDir::with(&[]);
-    let (files, ended) = trial_release(&dir);
+    let (files, ended) = trial_release(&dir, &[]);
     let chart = chart_package();
     assert!(files.contains_key(&chart), "{}", ended.describe());
     assert_package_matches_chart(&dir.path().join("out").join(chart));
