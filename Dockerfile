@@ -1,6 +1,6 @@
 # Minimal firebreak image: one static binary, no shell, and a numeric non-root user.
 #
-#   docker build --tag firebreak:0.5.0 .
+#   docker build --tag firebreak:0.6.0 .
 #
 # `make image` builds an image with the same contents without Docker. The build stage's base image
 # is pinned by version. When you publish an image, pin it by digest as well:
@@ -19,7 +19,8 @@ COPY src ./src
 COPY examples ./examples
 COPY policies ./policies
 COPY profiles ./profiles
-COPY docs/reference/denial-reasons.md ./docs/reference/denial-reasons.md
+COPY docs/reference ./docs/reference
+COPY docs/runbook ./docs/runbook
 COPY docs/examples/shop/cluster.yaml ./docs/examples/shop/cluster.yaml
 COPY manifests ./manifests
 # Cargo requires every target listed in Cargo.toml to exist.

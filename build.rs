@@ -1,8 +1,8 @@
 //! Makes cargo rebuild the library when a file is added to a directory that it embeds. Without
 //! this, cargo notices only changes to the files that were there at the last build.
 
-const EMBEDDED_DIRECTORIES: [&str; 4] =
-    ["examples", "manifests/experiments", "profiles", "src/cli/report/assets"];
+const EMBEDDED_DIRECTORIES: [&str; 5] =
+    ["docs/runbook", "examples", "manifests/experiments", "profiles", "src/cli/report/assets"];
 
 fn main() {
     for directory in EMBEDDED_DIRECTORIES {

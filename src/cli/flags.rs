@@ -1,4 +1,4 @@
-//! kubectl's habits for flags: `-n` and `-A`, and shared flags before the subcommand.
+//! kubectl's habits for flags: `-n`, `-A`, `-f` and `--no-headers`, and shared flags before the subcommand.
 
 use std::ffi::{OsStr, OsString};
 use std::os::unix::fs::FileTypeExt as _;
@@ -34,6 +34,16 @@ const ACROSS_NAMESPACES: [&str; 12] = [
     "ui",
 ];
 
+/// Subcommands that print a table, and so take `--no-headers`.
+const TABLES: [&str; 5] = ["backups", "databases", "denials", "risks", "status"];
+
+/// Subcommands that take `-o name`. Other commands accept what it prints as an argument.
+const NAME_LISTS: [&str; 4] = ["backups", "databases", "risks", "status"];
+
+/// IDs of the arguments that `with_kubectl_flags` adds.
+pub(super) const NO_HEADERS: &str = "no_headers";
+const FILENAME: &str = "filename";
+
 /// `--context` with an empty name, which selects the current context and takes no further argument.
 const CURRENT_CONTEXT: &str = "--context=";
 
@@ -42,7 +52,7 @@ const CURRENT_CONTEXT: &str = "--context=";
 pub(super) fn with_shared_flags(root: Command) -> Command {
     let flag = |id: &'static str, help: &'static str| Arg::new(id).long(&id[2..]).help(help);
     let switch = |id, help| flag(id, help).action(ArgAction::SetTrue);
-    let root = root.mut_subcommands(with_request_timeout);
+    let root = root.mut_subcommands(with_request_timeout).mut_subcommands(with_kubectl_flags);
     root.mut_subcommands(with_namespace_flags).mut_subcommands(with_shared_formats).args([
         flag("--context", "Kubeconfig context to use").value_name("NAME"),
         flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
@@ -84,15 +94,33 @@ fn with_request_timeout(command: Command) -> Command {
     command.arg(timeout)
 }
 
+/// Adds `--no-headers` to each subcommand with a table, and `-f` to each that takes paths.
+fn with_kubectl_flags(command: Command) -> Command {
+    let mut command = command.mut_subcommands(with_kubectl_flags);
+    if TABLES.contains(&command.get_name()) {
+        let flag = Arg::new(NO_HEADERS).long("no-headers").action(ArgAction::SetTrue);
+        let flag = flag.help("Leave out the header of the table, and the totals below it");
+        // Only with `--all` is its output a table.
+        let is_optional = command.get_name() == "risks";
+        command = command.arg(if is_optional { flag.requires("all") } else { flag });
+    }
+    if command.get_positionals().any(|arg| arg.get_id() == "paths") {
+        let flag = Arg::new(FILENAME).short('f').long("filename").value_name("PATH");
+        command = command.arg(flag.help("One of the paths, as in kubectl. Can be repeated"));
+    }
+    command
+}
+
 /// Replaces the parser of every argument whose type is an output format.
 fn with_shared_formats(command: Command) -> Command {
+    let has_names = NAME_LISTS.contains(&command.get_name());
     let parsers = [
-        format_parser::<Format>(),
-        format_parser::<TableFormat>(),
-        format_parser::<RisksFormat>(),
-        format_parser::<VerdictFormat>(),
-        format_parser::<formats::ReportFormat>(),
-        format_parser::<report::ReportFormat>(),
+        format_parser::<Format>(has_names),
+        format_parser::<TableFormat>(has_names),
+        format_parser::<RisksFormat>(has_names),
+        format_parser::<VerdictFormat>(has_names),
+        format_parser::<formats::ReportFormat>(has_names),
+        format_parser::<report::ReportFormat>(has_names),
     ];
     command.mut_subcommands(with_shared_formats).mut_args(|arg| {
         let parsed = arg.get_value_parser().type_id();
@@ -279,7 +307,36 @@ impl<'c> CommandLine<'c> {
         if let Some(index) = args[..end].iter().position(is_all) {
             args[index..end].rotate_left(1);
         }
-        args
+        self.with_filenames_as_paths(args)
+    }
+
+    /// Turns the value of each `-f` into a path. It goes behind `--`, where a bare `--context` cannot take it.
+    fn with_filenames_as_paths(&self, args: Vec<OsString>) -> Vec<OsString> {
+        let Some(flag) = self.command.get_arguments().find(|arg| arg.get_id() == FILENAME) else {
+            return args;
+        };
+        let mut words = args.into_iter().peekable();
+        let mut kept = Vec::new();
+        let mut paths = Vec::new();
+        while let Some(word) = words.next().filter(|word| word != "--") {
+            let is_value =
+                |next: &OsString| next == "-" || !next.to_string_lossy().starts_with('-');
+            let path = match word.to_str().and_then(|word| strip_flag(flag, word)) {
+                Some("") => words.next_if(is_value),
+                Some(attached) => Some(attached.strip_prefix('=').unwrap_or(attached).into()),
+                None => None,
+            };
+            match path {
+                Some(path) => paths.push(path),
+                // clap reports an `-f` without a value.
+                None => kept.push(word),
+            }
+        }
+        paths.extend(words);
+        if !paths.is_empty() {
+            kept.push("--".into());
+        }
+        [kept, paths].concat()
     }
 
     /// Adds to the error for an unexpected shared flag why the subcommand does not take it.

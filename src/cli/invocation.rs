@@ -9,10 +9,11 @@ use clap::parser::ValueSource;
 use clap::{ArgMatches, Command, FromArgMatches};
 
 use super::completion::Completion;
-use super::flags::{CommandLine, REQUEST_TIMEOUT};
-use super::{Cli, command, with_grouped_help};
-use crate::cli::terminal::Outcome;
+use super::flags::{CommandLine, NO_HEADERS, REQUEST_TIMEOUT};
+use super::{Cli, command, help};
+use crate::cli::terminal::output::Conversion;
 use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::cli::terminal::{Outcome, columns};
 use crate::cluster::k8s::request_timeout;
 
 pub use super::commands::completions::CompletionsArgs;
@@ -26,8 +27,8 @@ const PLUGIN_COMPLETION: &str = "kubectl_complete-firebreak";
 /// What the process was started for.
 pub(super) enum Invocation {
     Command(Cli),
-    /// A command whose JSON output is to be printed as YAML.
-    YamlCommand(Cli),
+    /// A command whose JSON output is to be printed in another form.
+    ConvertedCommand(Cli, Conversion),
     /// A request for completions, with its response.
     Completion(String, Outcome),
 }
@@ -60,12 +61,17 @@ pub(super) fn parse_args() -> Invocation {
 }
 
 fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invocation, clap::Error> {
+    let is_help = |arg: &OsString| ["help", "--help", "-h"].iter().any(|word| arg == word);
+    let lists_all = matches!(args, [first, second] if is_help(first) && second == "--all");
+    let args = if lists_all { &args[..1] } else { args };
     let mut line = CommandLine::split(root, args);
     let hint = line.release_path_after_context();
-    let is_long_help = args.iter().any(|arg| arg == "--help" || arg == "help");
-    let mut parser = with_grouped_help(root.clone(), is_long_help)
-        .bin_name(name)
-        .override_usage(format!("{name} <COMMAND> [OPTIONS]"));
+    let mut parser = root.clone();
+    // Without a command, clap prints the help too. No other invocation should pay for building it.
+    if args.iter().any(is_help) || line.command.has_subcommands() {
+        parser = help::with_listing(help::with_examples(parser), lists_all);
+    }
+    let mut parser = parser.bin_name(name).override_usage(format!("{name} <COMMAND> [OPTIONS]"));
     let matches = parser
         .try_get_matches_from_mut([OsString::from(name)].into_iter().chain(line.args()))
         .map_err(|error| line.explain(error));
@@ -88,14 +94,18 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
     if let Ok(limit) = matches.try_get_one::<Duration>(REQUEST_TIMEOUT) {
         request_timeout::set_for_command(limit.copied().unwrap_or(request_timeout::DEFAULT));
     }
-    let format = matches.try_get_raw("format").ok().flatten();
-    if !format.is_some_and(|mut values| values.any(|value| value == "yaml")) {
-        Ok(Invocation::Command(cli))
-    } else if matches.try_contains_id("file").unwrap_or_default() {
-        let message = "--file cannot be combined with -o yaml; redirect standard output instead";
-        Err(parser.error(ErrorKind::ArgumentConflict, message))
-    } else {
-        Ok(Invocation::YamlCommand(cli))
+    if matches!(matches.try_get_one::<bool>(NO_HEADERS), Ok(Some(true))) {
+        columns::leave_out_headers();
+    }
+    let mut formats = matches.try_get_raw("format").ok().flatten().into_iter().flatten();
+    match formats.find_map(|format| Conversion::named(format.to_str()?)) {
+        None => Ok(Invocation::Command(cli)),
+        Some(_) if matches.try_contains_id("file").unwrap_or_default() => {
+            let message =
+                "--file cannot be combined with -o yaml; redirect standard output instead";
+            Err(parser.error(ErrorKind::ArgumentConflict, message))
+        }
+        Some(conversion) => Ok(Invocation::ConvertedCommand(cli, conversion)),
     }
 }
 
@@ -108,8 +118,9 @@ mod tests {
     use super::*;
 
     /// Subcommands that use no live cluster.
-    const OFFLINE: [&str; 15] = [
+    const OFFLINE: [&str; 16] = [
         "test",
+        "explain",
         "schema",
         "demo",
         "kinds",

@@ -12,10 +12,10 @@ pub mod inputs;
 pub mod report;
 pub(crate) mod commands;
 mod flags;
+mod help;
 mod completion;
 pub mod invocation;
 
-use std::fmt::Write as _;
 use std::io::Write;
 use std::process::ExitCode;
 
@@ -32,6 +32,7 @@ use commands::denials::DenialsArgs;
 use commands::doctor::DoctorArgs;
 use commands::dr::DrArgs;
 use commands::exempt::ExemptArgs;
+use commands::explain::ExplainArgs;
 use commands::hash_names::HashNamesArgs;
 use commands::init::InitArgs;
 use commands::kinds::KindsArgs;
@@ -61,7 +62,7 @@ use inputs::fleet::InFleet;
 use inputs::project::InProject;
 use invocation::Invocation;
 use terminal::is_broken_pipe;
-use terminal::output::YamlWriter;
+use terminal::output::ConvertingWriter;
 use terminal::sanitize::print_diagnostic;
 
 pub use commands::{
@@ -82,7 +83,7 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Command {
-    /// Check chaos objects against policies
+    /// Check chaos, manifests or a pull request against policies
     ///
     /// With --base, it is the gate for a pull request. Exits with 1 if any object is denied, and with 2 if an input
     /// could not be read or judged.
@@ -126,13 +127,17 @@ enum Command {
     /// Bring a deleted database back from its volumes or its backup
     ///
     /// Runs with your own permissions. Shows its plan and asks first, and can be run again after an interruption. Exits
-    /// with 1 if something has to be done first.
+    /// with 1 if something has to be done first. Without a name, lists the deleted databases.
     Undelete(UndeleteArgs),
     /// Restore a database to an earlier time, as a copy beside it
     ///
     /// Runs with your own permissions, needs nothing installed, and never changes the original. Without a time or a backup, shows
     /// what can be reached. Exits with 1 if the restore is refused or fails, or if a drill does not pass.
     Restore(RestoreArgs),
+    /// Say what a reason, finding, alert or field means, and what to do
+    ///
+    /// Also explains metrics, annotations, operators, chart values and settings. Needs no cluster.
+    Explain(ExplainArgs),
     /// Write JSON Schemas for editors and kubeconform
     Schema(SchemaArgs),
     /// Show what firebreak does, on a made-up shop
@@ -197,6 +202,7 @@ enum Command {
     /// Only reads and sends dry runs. Exits with 2 if the cluster cannot be reached.
     Version(InFleet<VersionArgs>),
     /// Print a shell completion script
+    #[command(alias = "completion")]
     Completions(CompletionsArgs),
     /// Write the man pages to a directory
     Man(ManArgs),
@@ -205,76 +211,6 @@ enum Command {
 /// Returns the definition of all commands and flags.
 fn command() -> clap::Command {
     flags::with_shared_flags(Cli::command())
-}
-
-/// The paragraph of the top-level help that follows the description.
-const GUARDS: &str = "\
-firebreak guards three things:
-* chaos: faults from Chaos Mesh, Litmus or a script
-* maintenance: deletions and evictions of pods
-* data: deletions of databases, their namespaces and their volumes
-Run `firebreak demo` to see each of them. It needs no cluster.";
-
-/// Headings of the top-level help, each with its subcommands in display order.
-const COMMAND_GROUPS: [(&str, &[&str]); 5] = [
-    (
-        "Everyday commands",
-        &[
-            "check",
-            "plan",
-            "risks",
-            "databases",
-            "backups",
-            "restore",
-            "undelete",
-            "status",
-            "run",
-            "stop",
-            "resume",
-            "report",
-            "ui",
-            "doctor",
-        ],
-    ),
-    ("Policies", &["init", "audit", "denials", "exempt", "test", "review", "rules", "schema"]),
-    ("Experiments", &["approve", "schedule", "notify"]),
-    ("Try, install and operate", &["demo", "snapshot", "version", "serve", "completions"]),
-    (RARELY_NEEDED, &["dr", "replay", "hash-names", "crds", "manifests", "man", "kinds"]),
-];
-
-/// Heading of the subcommands that only the long help lists.
-const RARELY_NEEDED: &str = "Rarely needed";
-
-/// Makes the help of `command` list its subcommands under the headings of `COMMAND_GROUPS`.
-///
-/// clap supports only one heading for subcommands, so the listing goes into the help template.
-/// The subcommands are not hidden, so completions and man pages still include them.
-fn with_grouped_help(command: clap::Command, is_long: bool) -> clap::Command {
-    let styles = command.get_styles();
-    let header = styles.get_header();
-    let literal = styles.get_literal();
-    let lengths = command.get_subcommands().map(|it| it.get_name().len());
-    let width = lengths.max().unwrap_or_default();
-
-    let mut template = format!("{{about-with-newline}}\n{GUARDS}\n\n{{usage-heading}} {{usage}}\n");
-    let is_listed = |(heading, _): &&(&str, &[&str])| is_long || *heading != RARELY_NEEDED;
-    for (heading, names) in COMMAND_GROUPS.iter().filter(is_listed) {
-        let _ = writeln!(template, "\n{header}{heading}:{header:#}");
-        for name in *names {
-            let about = command.find_subcommand(name).and_then(clap::Command::get_about);
-            let about = about.map(ToString::to_string).unwrap_or_default();
-            let _ = writeln!(template, "  {literal}{name:<width$}{literal:#}  {about}");
-        }
-    }
-    let _ = writeln!(template, "\n{header}Options:{header:#}\n{{options}}");
-    template.push_str(
-        "\nThese options may come before or after the command.\n\
-         Use `help <COMMAND>` or `<COMMAND> --help` for more information about a command.",
-    );
-    if !is_long {
-        template.push_str("\nUse `--help` to list the rarely needed commands too.");
-    }
-    command.help_template(template)
 }
 
 /// Parses the process arguments and runs the command.
@@ -286,8 +222,8 @@ pub fn run() -> ExitCode {
     let mut out = anstream::AutoStream::auto(std::io::stdout()).lock();
     let outcome = match invocation::parse_args() {
         Invocation::Command(cli) => dispatch(&cli.command, &mut out),
-        Invocation::YamlCommand(cli) => {
-            let mut out = YamlWriter::new(out);
+        Invocation::ConvertedCommand(cli, conversion) => {
+            let mut out = ConvertingWriter::new(out, conversion);
             let outcome = dispatch(&cli.command, &mut out);
             let flushed = out.flush();
             outcome.and_then(|outcome| Ok(flushed.map(|()| outcome)?))
@@ -323,6 +259,7 @@ fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         Command::Exempt(exempt) => exempt.resolve().and_then(|args| args.run(out)),
         Command::Restore(restore) => restore.run(out),
         Command::Undelete(undelete) => undelete.run(out),
+        Command::Explain(explain) => explain.run(out),
         Command::Schema(schema) => schema.run(out),
         Command::Demo(demo) => demo.run(out),
         Command::Serve(serve) => serve.run(out),
@@ -349,35 +286,5 @@ fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         Command::Version(version) => version.run(VersionArgs::run, out),
         Command::Completions(completions) => completions.run(out),
         Command::Man(man) => man.run(),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_subcommand_is_in_exactly_one_group() {
-        let command = Cli::command();
-        let mut defined: Vec<&str> =
-            command.get_subcommands().map(clap::Command::get_name).collect();
-        let mut grouped = COMMAND_GROUPS.map(|(_, names)| names).concat();
-        defined.sort_unstable();
-        grouped.sort_unstable();
-        assert_eq!(grouped, defined);
-    }
-
-    /// clap does not wrap the template, so each row has to fit a standard terminal.
-    #[test]
-    fn help_describes_each_subcommand_within_80_columns() {
-        let command = Cli::command();
-        let help = with_grouped_help(command.clone(), true).render_help().to_string();
-        for subcommand in command.get_subcommands() {
-            let prefix = format!("  {} ", subcommand.get_name());
-            let row = help.lines().find(|it| it.starts_with(&prefix)).unwrap();
-            let about = subcommand.get_about().unwrap().to_string();
-            assert!(row.ends_with(&about), "{row}");
-            assert!(row.chars().count() <= 80, "{row}");
-        }
     }
 }

@@ -15,6 +15,9 @@ use crate::run::sanctioned::{KIND, MAX_NAME_LEN};
 /// The experiment for a real weakness causes the outage that the finding warns of.
 const SAFELY: &str = "in staging first";
 
+/// Joins the steps of a fix, of which the first may start with "first".
+pub(super) const THEN: &str = "; then ";
+
 /// One weakness of one database.
 pub(crate) struct Finding {
     pub(crate) group: GroupId,
@@ -23,6 +26,8 @@ pub(crate) struct Finding {
     /// The nodes, zones, budgets or kinds of fault that it is about.
     pub(crate) subjects: Vec<String>,
     pub(crate) evidence: Vec<String>,
+    /// One sentence. Several steps are joined by [`THEN`], and `NAMESPACE/NAME` stands for the database, so that
+    /// databases can share a fix.
     pub(crate) fix: String,
     pub(crate) remedy: Remedy,
     /// What the fix has to achieve, until it is found.
@@ -121,6 +126,18 @@ impl Finding {
     /// Drops the patches and the experiment, which take most of its memory.
     pub(crate) fn without_manifests(self) -> Self {
         Self { remedy: Remedy::default(), proof: None, ..self }
+    }
+
+    /// Returns the fix, with the name of its database in it.
+    pub(crate) fn fix_for(&self, group: &Group) -> String {
+        self.fix.replace("NAMESPACE/NAME", &format!("{}/{}", group.namespace, group.name))
+    }
+
+    /// Returns the steps of that fix, in order.
+    pub(crate) fn steps_for(&self, group: &Group) -> Vec<String> {
+        let fix = self.fix_for(group);
+        let steps = fix.strip_prefix("first ").unwrap_or(&fix).split(THEN);
+        steps.map(|step| step.replacen(", first ", ", ", 1)).collect()
     }
 
     pub(crate) fn level(&self) -> Level {

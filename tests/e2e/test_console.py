@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import Literal
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Page, Route, expect
 
 from harness.console import DEMO_PAGES, FLEET_PAGES, PAGES, served, visit
 from harness.fleet import ApiServer, kubeconfig, load
@@ -32,7 +32,7 @@ def test_every_page_of_the_demo_fits_and_is_marked_as_an_example(
         visit(page, demo + path)
         expect(page.get_by_text("Example data.", exact=True)).to_be_visible()
         expect(page.locator(".source")).to_contain_text("Context shop-prod")
-        expect(page.locator(".source")).to_contain_text("Enforcement unknown")
+        expect(page.locator(".source")).to_contain_text("Enforcement simulated")
     expect(page.locator("body")).to_have_css("color", "rgb(231, 235, 242)" if scheme == "dark" else "rgb(26, 32, 43)")
 
 
@@ -225,6 +225,17 @@ def test_page_says_when_the_console_has_stopped(page: Page) -> None:
         visit(page, link)
         assert page.locator(".stale").evaluate("it => it.getAnimations()[0].effect.getTiming().delay") > 2_000
     expect(page.get_by_text("This page no longer updates.")).to_be_visible()
+
+
+def test_slow_answer_is_not_called_disconnected(page: Page, demo: str) -> None:
+    visit(page, demo)
+    held: list[Route] = []
+    page.route("**/*", lambda route: held.append(route))
+    expect(page.get_by_text("Slow to update.")).to_be_visible()
+    expect(page.get_by_text("Disconnected.")).to_be_hidden()
+    held[0].continue_()
+    page.unroute("**/*")
+    expect(page.get_by_text("Slow to update.")).to_be_hidden()
 
 
 def test_fleet_shows_a_frozen_cluster_as_unknown_and_stops_the_others(page: Page) -> None:

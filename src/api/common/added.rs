@@ -120,7 +120,7 @@ pub(crate) struct DeletionsSpec {
     /// If true, a confirmation counts only if two people agree. ServiceAccounts do not count.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) second_person: bool,
-    /// Age at which a confirmation lapses. With this, one that a database was created with does not count.
+    /// Age at which a confirmation lapses. If set, a confirmation in the database's first manifest is ignored.
     pub(crate) max_confirmation_age: Option<DurationString>,
     /// If true, `require` also applies to the deletion of a database whose claims or volumes stay.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]

@@ -140,7 +140,7 @@ pub struct Protects {
     pub pods: Option<Selector>,
     /// Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
     /// the API group, `Cluster.postgresql.cnpg.io`, or of these profiles or engines, such as
-    /// `vault`. Use `StatefulSet` for databases that are recognized without an operator, and `*`
+    /// `vault`. Without an edition, `postgresql` is the kind of Zalando's operator, and not the engine. Use `StatefulSet` for databases that are recognized without an operator, and `*`
     /// for all databases. If unset, both databases and other workloads are protected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]

@@ -21,7 +21,7 @@ use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::records::{DenialFilter, Records};
 use crate::cli::report;
 use crate::cli::terminal::Outcome;
-use crate::cli::terminal::columns::{columns, qualified};
+use crate::cli::terminal::columns::{has_headers, qualified, table};
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text};
 use crate::cluster::k8s::stored_runs::firebreak_ref;
@@ -177,7 +177,7 @@ impl DenialsArgs {
                     record.reason,
                 ]
             }));
-            write!(out, "{}", sanitize_text(&columns(&rows)))?;
+            write!(out, "{}", sanitize_text(&table(&rows)))?;
         }
         Ok(Outcome::Fine)
     }
@@ -189,6 +189,7 @@ impl DenialsArgs {
         let Denials { report, mut rows, outcome, searched } = self.read()?;
         match self.format {
             TableFormat::Json => report::write(out, &report)?,
+            TableFormat::Text | TableFormat::Wide if rows.is_empty() && !has_headers() => {}
             TableFormat::Text | TableFormat::Wide
                 if rows.is_empty() && outcome != Outcome::Fine =>
             {
@@ -204,7 +205,7 @@ impl DenialsArgs {
             }
             TableFormat::Text | TableFormat::Wide => {
                 rows.insert(0, self.format.cells(HEADER, NARROW).map(str::to_owned));
-                write!(out, "{}", sanitize_text(&columns(&rows)))?;
+                write!(out, "{}", sanitize_text(&table(&rows)))?;
             }
         }
         Ok(outcome)

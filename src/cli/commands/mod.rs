@@ -12,6 +12,7 @@ pub(super) mod denials;
 pub(super) mod doctor;
 pub mod dr;
 pub(super) mod exempt;
+pub(crate) mod explain;
 pub mod hash_names;
 pub(super) mod init;
 pub mod kinds;

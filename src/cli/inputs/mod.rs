@@ -28,6 +28,7 @@ pub mod examples;
 pub mod lookup;
 pub(crate) mod live_runs;
 pub(crate) mod session;
+pub(crate) mod selector;
 pub mod windows;
 pub(crate) mod team;
 pub(crate) mod time;

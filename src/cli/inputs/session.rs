@@ -13,14 +13,28 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::sanitize_text;
 use crate::cluster::k8s::dynamic::DynamicClient;
 
-/// Parses `NAMESPACE/NAME`.
+/// Parses NAME or NAMESPACE/NAME. The namespace of the former is empty.
 pub(crate) fn parse_database(text: &str) -> Result<(String, String), &'static str> {
-    let parts = text
-        .split_once('/')
-        .filter(|(namespace, name)| is_dns_label(namespace) && name.split('.').all(is_dns_label));
-    parts
-        .map(|(namespace, name)| (namespace.to_owned(), name.to_owned()))
-        .ok_or("expected NAMESPACE/NAME")
+    let (namespace, name) = text.split_once('/').unwrap_or(("", text));
+    if text.contains('/') && !is_dns_label(namespace) || !name.split('.').all(is_dns_label) {
+        return Err("expected NAMESPACE/NAME, or NAME with --namespace");
+    }
+    Ok((namespace.to_owned(), name.to_owned()))
+}
+
+/// Gives a bare name the namespace of `--namespace`, or else that of the context, as kubectl does.
+pub(crate) fn with_namespace(
+    (own, name): (String, String),
+    flag: Option<&str>,
+    live: &LiveClusterArgs,
+) -> anyhow::Result<(String, String)> {
+    let namespace = match flag {
+        Some(flag) if own.is_empty() || own == flag => flag.to_owned(),
+        Some(flag) => anyhow::bail!("{own}/{name} is not in the namespace {flag:?} of --namespace"),
+        None if own.is_empty() => live.default_namespace()?,
+        None => own,
+    };
+    Ok((namespace, name))
 }
 
 /// Says what the user has to do before the command can go on. The command then exits with 1.

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 use crate::base::object::escape_to_one_line;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand, Responses};
 use crate::cli::terminal::Outcome;
+use crate::cli::terminal::columns::has_headers;
 use crate::cli::terminal::sanitize::{escape_ci_commands, sanitize_text};
 
 /// Adds up numbers, and joins lists. Of any other value, the first stays.
@@ -81,7 +82,7 @@ impl Fleet {
         out: &mut dyn Write,
     ) -> anyhow::Result<Responses<T>> {
         let mut calls = self.start(command, move |command, _| read(command));
-        let mut header = Some(("CLUSTER", header.map(str::to_owned)));
+        let mut header = has_headers().then(|| ("CLUSTER", header.map(str::to_owned)));
         let mut widths = [0; N];
         let name_width = self.name_width().max("CLUSTER".len());
         while let Some(batch) = calls.next_batch() {

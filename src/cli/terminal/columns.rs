@@ -1,6 +1,25 @@
 //! Aligned columns of text.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use crate::base::object::escape_to_one_line;
+
+static HAS_HEADERS: AtomicBool = AtomicBool::new(true);
+
+/// Applies `--no-headers` to the command of this process.
+pub(crate) fn leave_out_headers() {
+    HAS_HEADERS.store(false, Ordering::Relaxed);
+}
+
+/// Whether a table has its header, and the totals and hints below it.
+pub(crate) fn has_headers() -> bool {
+    HAS_HEADERS.load(Ordering::Relaxed)
+}
+
+/// Like [`columns`], for rows of which the first is the header.
+pub(crate) fn table<const N: usize>(rows: &[[String; N]]) -> String {
+    columns(if has_headers() { rows } else { rows.get(1..).unwrap_or_default() })
+}
 
 /// Formats rows as lines, with each column as wide as its widest cell.
 pub(crate) fn columns<const N: usize>(rows: &[[String; N]]) -> String {

@@ -7,7 +7,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use http::HeaderValue;
 use http::header::USER_AGENT;
-use kube::config::Kubeconfig;
+use kube::config::{Kubeconfig, KubeconfigError};
 use kube::{Client, Config};
 
 use super::exec_plugin::ExecPlugin;
@@ -104,9 +104,7 @@ fn with_default_namespace(mut config: Config) -> Config {
 pub(crate) fn context_configs(
     path: Option<&Path>,
 ) -> anyhow::Result<Vec<(String, anyhow::Result<Config>)>> {
-    let file = path
-        .map_or_else(Kubeconfig::read, Kubeconfig::read_from)
-        .context("failed to read the kubeconfig")?;
+    let file = read_kubeconfig(path).context("failed to read the kubeconfig")?;
     let configs = file.contexts.iter().map(|context| {
         let config = kubeconfig::resolve(file.clone(), Some(&context.name));
         (context.name.clone(), config.map(with_default_namespace))
@@ -120,11 +118,22 @@ fn load_config(source: &ConfigSource) -> anyhow::Result<Config> {
         config.proxy_url = proxy::from_env(&config.cluster_url)?;
         return Ok(config);
     };
-    let file = match path {
-        Some(path) => Kubeconfig::read_from(path)?,
-        None => Kubeconfig::read()?,
-    };
-    kubeconfig::resolve(file, context.as_deref())
+    kubeconfig::resolve(read_kubeconfig(path.as_deref())?, context.as_deref())
+}
+
+fn read_kubeconfig(path: Option<&Path>) -> anyhow::Result<Kubeconfig> {
+    let read = path.map_or_else(Kubeconfig::read, Kubeconfig::read_from);
+    // This error of kube has its cause in its own text too, so the chain would say it twice.
+    if let Err(KubeconfigError::ReadConfig(cause, file)) = &read {
+        let file = file.display();
+        if cause.kind() == std::io::ErrorKind::NotFound {
+            anyhow::bail!(
+                "{file} does not exist; to try firebreak without a cluster, run `firebreak demo`"
+            );
+        }
+        anyhow::bail!("failed to read {file}: {cause}");
+    }
+    Ok(read?)
 }
 
 impl ConfigSource {

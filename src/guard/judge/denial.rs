@@ -125,10 +125,11 @@ pub(crate) fn policy_independent(reason: ReasonCode, message: &str) -> Violation
     Violation { message: message.to_owned(), ..problem_violation(reason, problem) }
 }
 
-/// Converts a compile error of a policy or exemption into a violation.
+/// Converts a compile error of one of firebreak's objects into a violation.
 fn compile_violation(error: PolicyError) -> Violation {
+    let is_policy = error.object.kind == crate::api::policy::POLICY;
     Violation {
-        policy: error.object.name,
+        policy: if is_policy { error.object.name } else { String::new() },
         limit: policy::COMPILATION.to_owned(),
         ..problem_violation(ReasonCode::PolicyInvalid, error.problem)
     }

@@ -137,16 +137,42 @@ fn summarize(alike: &[&MergedViolation<'_>]) -> Vec<String> {
     lines
 }
 
-/// Writes the violations of a paragraph and their remedies, after a column of `width` for the reason.
-fn write_paragraph(text: &mut String, paragraph: &[&MergedViolation<'_>], width: usize) {
-    let Some(first) = paragraph.first() else { return };
-    let lines = if paragraph.len() == 1 {
-        [first.violation.message.clone()].into_iter().chain(first.advice()).collect()
-    } else {
-        summarize(paragraph)
-    };
-    let body = lines.join("\n").replace('\n', &format!("\n  {:width$}  ", ""));
-    let _ = writeln!(text, "  {:width$}  {}{body}", first.violation.reason_name(), first.label());
+/// Writes violations after a column of `width` for their reasons. Those with the same remedy stand together, above it.
+fn write_violations(text: &mut String, all: &[MergedViolation<'_>], width: usize) {
+    let mut by_remedy: Vec<(Option<String>, Vec<Vec<&MergedViolation<'_>>>)> = Vec::new();
+    for paragraph in paragraphs(all) {
+        // A summary has its remedies among its examples.
+        let remedy = if let [only] = paragraph.as_slice() { only.advice() } else { None };
+        match by_remedy.iter_mut().find(|(known, _)| known.is_some() && *known == remedy) {
+            Some((_, alike)) => alike.push(paragraph),
+            None => by_remedy.push((remedy, vec![paragraph])),
+        }
+    }
+    let indent = format!("\n  {:width$}  ", "");
+    for (remedy, paragraphs) in by_remedy {
+        for paragraph in &paragraphs {
+            let Some(first) = paragraph.first() else { continue };
+            let body = match paragraph.len() {
+                1 => first.violation.message.clone(),
+                _ => summarize(paragraph).join("\n"),
+            };
+            let reason = first.violation.reason_name();
+            let _ = writeln!(
+                text,
+                "  {reason:width$}  {}{}",
+                first.label(),
+                body.replace('\n', &indent)
+            );
+        }
+        if let Some(remedy) = remedy {
+            let scope = match paragraphs.len() {
+                1 => String::new(),
+                2 => "for both, ".to_owned(),
+                count => format!("for all {count}, "),
+            };
+            let _ = writeln!(text, "  {:width$}  {scope}{}", "", remedy.replace('\n', &indent));
+        }
+    }
 }
 
 fn words(sentence: &str) -> impl Iterator<Item = &str> {
@@ -187,9 +213,7 @@ impl Verdict {
         let widths = shown.iter().map(|it| it.violation.reason_name().len());
         if let Some(width) = widths.max() {
             text.push('\n');
-            for paragraph in paragraphs(&shown) {
-                write_paragraph(&mut text, &paragraph, width);
-            }
+            write_violations(&mut text, &shown, width);
         }
         let suggestion = self.suggestion.as_ref().map(Suggestion::sentence);
         let advice: Vec<String> = suggestion.into_iter().chain(self.exception(exempt)).collect();

@@ -43,6 +43,7 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     let own = PolicySet::compile([object]).unwrap_or_default();
     let policies = own.policies().iter();
     let mut lints: Vec<Lint> = policies.filter_map(|it| unmatched(it, inventory)).collect();
+    lints.extend(own.policies().first().and_then(|policy| ignored_namespace(policy, object)));
     lints.extend(own.exemptions().iter().filter_map(|exemption| unapproved(exemption, known)));
     // Nothing can be said to be missing from a set that is incomplete.
     let is_complete = |it: &&PolicySet| it.broken().is_empty() && !it.is_outdated();
@@ -67,6 +68,19 @@ fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
     (!PolicySet::built_in().policies().iter().any(is_same)).then(|| Lint {
         field: format!("spec.protects.{field}"),
         message: format!("policy {} selects {problem}", policy.name),
+    })
+}
+
+/// The API server drops the namespace of a cluster-scoped object, so a policy with one protects more than it seems to.
+fn ignored_namespace(policy: &Policy, object: &Object) -> Option<Lint> {
+    let namespace =
+        object.at(&["metadata", "namespace"])?.as_str().filter(|name| !name.is_empty())?;
+    Some(Lint {
+        field: "metadata.namespace".to_owned(),
+        message: format!(
+            "policy {} is cluster-scoped, so its namespace {namespace:?} is ignored; spec.protects.namespaces says where it applies",
+            policy.name
+        ),
     })
 }
 

@@ -165,7 +165,10 @@ pub(super) fn path_of(root: &Value, name: &str) -> Option<String> {
         if schema["properties"].get(name).is_some() {
             return Some(format!("{path}.{name}"));
         }
-        pending.extend(properties(schema).map(|(key, it)| (format!("{path}.{key}"), it)));
+        // Several parts of an experiment have `probes`, and its objectives need those of `safety`.
+        let mut inner: Vec<_> = properties(schema).collect();
+        inner.sort_by_key(|(key, _)| *key != "safety");
+        pending.extend(inner.into_iter().map(|(key, it)| (format!("{path}.{key}"), it)));
     }
     None
 }

@@ -91,6 +91,7 @@ use std::ops::Range;
 use std::sync::{Arc, OnceLock};
 
 use crate::base::object::{Object, ObjectRef};
+use crate::base::selector::LabelSelector;
 use crate::chaos::{NetworkPolicy, ReferencedObjects};
 use cache::index::PodRange;
 use cache::section::{Counted, Joined, Section, Sections};
@@ -356,6 +357,16 @@ impl Inventory {
     #[must_use]
     pub fn referenced_objects(&self) -> &ReferencedObjects {
         &self.resources.referenced_objects
+    }
+
+    /// Whether a database or workload matches a selector. A label that it lacks is that of its first member.
+    pub(crate) fn has_labels(&self, group: &Group, selector: &LabelSelector) -> bool {
+        selector.requirements.iter().all(|required| match group.members.first() {
+            Some(first) if !group.labels.contains_key(&required.key) => {
+                required.matches(&self.pod(*first).labels)
+            }
+            Some(_) | None => required.matches(&group.labels),
+        })
     }
 
     /// Whether any pod is assumed from a template instead of observed.

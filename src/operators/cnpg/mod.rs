@@ -129,7 +129,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         size: Some("spec.instances"),
         spread: SpreadSetting::AntiAffinityType,
         budget: BudgetSetting::Flag("spec.enablePDB"),
-        backups: "first install the Barman Cloud plugin if it is missing, because the operator stops reconciling a Cluster that names a missing one, failovers included; then follow `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET` and `firebreak plan --backup`; or by hand: create an ObjectStore with its bucket and Secret; then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; when they are back, create a ScheduledBackup with `cluster.name`, a `schedule` of six fields such as `0 0 2 * * *`, `method: plugin`, `pluginConfiguration.name: barman-cloud.cloudnative-pg.io`, `target: primary` and `immediate: true`",
+        backups: "first install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over; then run `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET`, and follow the steps that it prints; then run `firebreak plan --backup`, and apply what it prints, which restarts every member (`firebreak explain cloudnative-pg` has the same settings for a manifest)",
         synchronous: "`spec.postgresql.synchronous`",
         switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
         is_switchover_command: true,

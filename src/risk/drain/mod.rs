@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
-use super::{Reason, Subject, acceptance};
+use super::{Reason, Safety, Subject, acceptance};
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
 use crate::model::inventory::{ACCEPT_RISK, DependencyRole, GroupId, Inventory, NodeId, PodId};
@@ -75,7 +75,29 @@ pub(crate) struct Outage {
     pub(crate) is_unaccepted: bool,
 }
 
+impl Outage {
+    pub(crate) fn describe(&self, inventory: &Inventory) -> String {
+        format!("{} {}", inventory.group(self.group), self.extent)
+    }
+
+    /// That another workload goes down is only announced.
+    pub(crate) fn safety(&self, inventory: &Inventory) -> Safety {
+        if self.is_proxy || inventory.group(self.group).database.is_some() {
+            Safety::Disrupted
+        } else {
+            Safety::Safe
+        }
+    }
+}
+
 impl DrainCheck {
+    pub(crate) fn safety(&self, inventory: &Inventory) -> Safety {
+        if !self.obstacles.is_empty() {
+            return Safety::Outage;
+        }
+        self.outages.iter().map(|outage| outage.safety(inventory)).min().unwrap_or(Safety::Safe)
+    }
+
     fn block(&mut self, message: String, is_passing: bool) {
         self.obstacles.push(Obstacle { message, is_passing });
     }

@@ -11,6 +11,7 @@ use crate::base::selector::LabelSelector;
 use crate::model::inventory::PodId;
 use crate::operators::DatabaseOperator;
 use crate::risk::Subject;
+use crate::risk::finding::THEN;
 
 /// Labels that identify the members of a database, and that no failover or upgrade changes.
 const STABLE_LABELS: [&str; 10] = [
@@ -198,12 +199,12 @@ impl<'a, 'i> Edits<'a, 'i> {
         if self.restarts_members {
             action += "; this restarts every member, which interrupts writes";
         }
-        let first = layout.prerequisites.join("; ");
+        let first = layout.prerequisites.join(THEN);
         let text = match (first.is_empty(), action.is_empty()) {
             (true, true) => "its settings are right, but not in effect: check that its operator runs, and read its Events".to_owned(),
             (true, false) => action,
             (false, true) => first,
-            (false, false) => format!("first {first}; then {action}"),
+            (false, false) => format!("first {first}{THEN}{action}"),
         };
         let changes = resource.into_iter().chain(self.others).filter(|_| is_ready).collect();
         (

@@ -13,6 +13,7 @@ from harness.system import REPOSITORY
 PAGES = ["now", "databases", "what-if", "what-if-policy", "runs", "experiments", "denials", "policies"]
 FLEET_PAGES = ["clusters", "risks", "coverage"]
 DEMO_PAGES = [
+    "drains",
     "database?name=catalog/catalog-db",
     "database?name=accounts/accounts-db",
     "confirm?action=stop-all",

@@ -48,6 +48,7 @@ FIX_BUDGET = Check(f"{FIX}[NoBudget]", 2)
 DRAIN = Check("conformance/test_advice.py::test_printed_steps_drain_every_worker_while_writes_go_on", 8)
 
 FIRST_BACKUP = Check("conformance/drills/test_backups.py::test_first_backup_restores[cnpg-plugin]", 4)
+RESTORE = Check("conformance/drills/test_restore.py::test_dropped_table_comes_back_by_the_printed_steps[cnpg-plugin]", 6)
 VELERO = Check("conformance/drills/test_velero.py::test_no_request_of_velero_is_denied", 5)
 UNDELETE = "conformance/drills/undelete/test_undelete.py"
 UNDELETE_CRD = Check(f"{UNDELETE}::test_crd_deleted", 4)
@@ -74,6 +75,7 @@ CLAIMS = [
     ),
     Claim("It denies the update that takes a quorum, a volume or the backups", [SCALE_DOWN, UPDATES]),
     Claim("`firebreak undelete` brings a deleted database back", [QUICK_START, UNDELETE_CRD]),
+    Claim("After a dropped table, `firebreak restore` makes a copy as of an earlier time", [RESTORE]),
     Claim("A database without backups gets your defaults, and a drill restores them", [FIRST_BACKUP]),
     Claim("confirms that the fault happened, and measures what clients saw", [FAILOVER]),
     Claim("A console shows all of it in your browser", [CONSOLE]),

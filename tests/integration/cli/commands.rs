@@ -30,7 +30,7 @@ of 2 set by PodDisruptionBudget payments/ledger
 
 policies: production (from the manifests, valid)
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
-3 read: 1 denied, 0 with warnings, 0 allowed, 2 not judged
+3 read: 1 denied, 0 allowed, 2 not judged
 ";
     assert_eq!(ended.out, expected);
     assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""));
@@ -90,9 +90,9 @@ fn exit_code_is_0_if_allowed_and_1_if_denied() {
     let check = |file| {
         if file == "." { shop.run(&["check", "."]) } else { shop.run(&["check", file, "world"]) }
     };
-    assert_output(&check("one.yaml"), 0, &["0 denied, 1 with warnings, 0 allowed"]);
-    assert_output(&check("half.yaml"), 1, &["1 denied, 0 with warnings, 0 allowed"]);
-    assert_output(&check("."), 1, &["1 denied, 1 with warnings, 0 allowed"]);
+    assert_output(&check("one.yaml"), 0, &["0 denied, 1 allowed (1 with warnings)"]);
+    assert_output(&check("half.yaml"), 1, &["1 denied, 0 allowed"]);
+    assert_output(&check("."), 1, &["1 denied, 1 allowed (1 with warnings)"]);
     assert_output(&shop.run(&["plan", "half.yaml", "world"]), 0, &["hits 6 of 10"]);
     assert_output(&shop.run(&["--version"]), 0, &["firebreak 0."]);
     assert_output(&shop.run(&["crds"]), 0, &["kind: CustomResourceDefinition"]);
@@ -164,7 +164,7 @@ fn readable_inputs_are_judged_despite_unreadable_ones() {
     let expected = [
         "half.yaml:1: PodChaos payments/kill-half is denied",
         "one.yaml:1: PodChaos payments/kill-one is allowed",
-        "4 read: 1 denied, 1 with warnings, 0 allowed, 2 not judged, 2 unreadable",
+        "4 read: 1 denied, 1 allowed (1 with warnings), 2 not judged, 2 unreadable",
     ];
     assert_output(&ended, 2, &expected);
 }

@@ -8,7 +8,7 @@ use firebreak::policy::spec::BlastRadiusPolicy;
 use kube::CustomResourceExt as _;
 
 use super::reports::WORLD;
-use crate::support::command::firebreak_command;
+use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source::{root, source};
 
 pub(crate) struct Console {
@@ -355,6 +355,41 @@ fn what_if_prints_a_violation_of_several_policies_once() {
     let text = console.text("what-if?database=databases/pg-eu&start=kill-primary");
     assert_eq!(text.matches("PrimaryAtRisk").count(), 1, "{text}");
     assert_in_order(&text, &["PrimaryAtRisk", "Policy strict", "Policy trial", "(Warn)"]);
+}
+
+#[test]
+fn first_page_names_what_is_wrong_with_live_chaos_first() {
+    let console = Console::start(&["demo", "--ui"]);
+    let text = console.text("now");
+    assert_in_order(
+        &text,
+        &["Live chaos and open runs", "Databases that need attention", "NoBackup"],
+    );
+    assert!(!text.contains("Enforcement unknown"), "{text}");
+    let page = console.get("now").1;
+    assert_in_order(&page, &["class=\"tile good\" href=\"databases\"", "class=\"tile bad\""]);
+    assert_in_order(&console.text("denials"), &["DeletionUnconfirmed", "Fix: "]);
+}
+
+#[test]
+fn drains_page_agrees_with_the_command() {
+    let world = ["--world=docs/examples/shop", "--now=2026-11-21T10:00:00Z"];
+    let console = Console::start(&[&["ui"][..], &world].concat());
+    let mut answers = Vec::new();
+    for node in ["worker-1", "worker-2", "worker-3", "worker-4"] {
+        let arguments = ["risks", "--may-drain", node, "--no-downtime", "-o=json"];
+        let mut command = firebreak_command(&[&arguments[..], &world].concat());
+        let report = CommandOutput::from(command.current_dir(root()).output().unwrap()).json();
+        let answer = match report["result"].as_str().unwrap() {
+            "Safe" => "✓ Yes",
+            "Disrupted" => "! With downtime",
+            "Outage" => "✕ Not now",
+            other => panic!("{other}"),
+        };
+        assert_in_order(&console.text(&format!("drains?q={node}")), &[node, answer]);
+        answers.push(answer);
+    }
+    assert!(answers.contains(&"✓ Yes") && answers.contains(&"✕ Not now"), "{answers:?}");
 }
 
 #[test]

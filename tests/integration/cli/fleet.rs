@@ -128,7 +128,7 @@ async fn records_are_those_of_each_cluster_with_its_name() {
 #[tokio::test(flavor = "multi_thread")]
 async fn name_has_to_exist_in_only_one_cluster() {
     let fleet = Fleet::start(&example_world(), &postgres("us", "orders", &json!({}), "")).await;
-    fleet.prints("databases orders --contexts=eu,us", 0, &["\nus Leader: orders-1"]);
+    fleet.prints("databases orders --contexts=eu,us", 0, &["\nus Primary: orders-1"]);
     fleet.prints(
         "databases order --contexts=eu,us",
         2,

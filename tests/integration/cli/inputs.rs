@@ -63,7 +63,7 @@ fn delete_review_is_not_judged() {
         &[
             "not judged, a deletion: PodChaos 1",
             "not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1",
-            "3 read: 0 denied, 0 with warnings, 0 allowed, 3 not judged",
+            "3 read: 0 denied, 0 allowed, 3 not judged",
         ],
     );
     shop.add("odd.yaml", &update_review().replace("operation: UPDATE", "operation: JUDGE"));

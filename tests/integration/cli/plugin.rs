@@ -4,20 +4,9 @@ use std::fs;
 use std::os::unix::fs::symlink;
 use std::process::{Command, Stdio};
 
-use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use super::help::subcommands;
+use crate::support::command::{CommandOutput, TempDir};
 use crate::support::shop::{assert_output, shop};
-
-/// Returns the subcommands in the top-level help, which lists them under several headings between
-/// the usage line and the options.
-fn subcommands() -> Vec<String> {
-    let help = CommandOutput::from(firebreak_command(&["--help"]).output().unwrap()).out;
-    let (_, rest) = help.split_once("\nUsage: ").expect("help has a usage line");
-    let (listed, _) = rest.split_once("\nOptions:\n").expect("help lists options");
-    let lines = listed.lines().filter_map(|it| it.strip_prefix("  "));
-    let names = lines.filter(|it| !it.starts_with(' '));
-    let names = names.filter_map(|it| it.split_whitespace().next());
-    names.map(str::to_owned).collect()
-}
 
 #[test]
 fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
@@ -38,24 +27,6 @@ fn kubectl_plugin_shows_its_name_and_behaves_the_same() {
     let plugin = run(&arguments);
     assert_eq!((standalone.code, standalone.out), (plugin.code, plugin.out));
     assert_output(&shop.run(&["--help"]), 0, &["Usage: firebreak <COMMAND>"]);
-}
-
-#[test]
-fn help_starts_with_the_everyday_commands() {
-    let everyday = "check plan risks databases backups restore undelete status run stop resume report ui doctor";
-    assert_eq!(subcommands()[..14].join(" "), everyday);
-}
-
-#[test]
-fn rarely_needed_commands_are_only_in_the_long_help() {
-    let short = TempDir::with(&[]).run(&["-h"]).out;
-    let rare = ["dr", "replay", "hash-names", "crds", "manifests", "man", "kinds"];
-    let all = subcommands();
-    assert!(rare.iter().all(|name| all.iter().any(|listed| listed == name)), "{all:?}");
-    for name in all {
-        let is_listed = short.contains(&format!("\n  {name} "));
-        assert_eq!(is_listed, !rare.contains(&name.as_str()), "{name}: {short}");
-    }
 }
 
 #[test]

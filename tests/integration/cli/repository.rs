@@ -184,9 +184,9 @@ fn overlays_are_rendered_and_patches_are_not_judged() {
     let denied = "base/drill.yaml:1: PodChaos payments/kill-one is denied";
     assert_output(&check(&["prod"]), 1, &[denied, "MaxShareExceeded"]);
     for path in ["dev", "dev/kustomization.yaml", "dev/patches", "dev/patches/shorter.yaml"] {
-        assert_output(&check(&[path]), 0, &["3 read: 0 denied, 1 with warnings, 0 allowed"]);
+        assert_output(&check(&[path]), 0, &["3 read: 0 denied, 1 allowed (1 with warnings)"]);
     }
-    assert_output(&check(&["."]), 1, &[denied, "4 read: 1 denied, 1 with warnings, 0 allowed"]);
+    assert_output(&check(&["."]), 1, &[denied, "4 read: 1 denied, 1 allowed (1 with warnings)"]);
     assert_output(&check(&["base", "prod"]), 1, &["kill-one is allowed", denied]);
 }
 
@@ -326,7 +326,7 @@ fn project_file_supplies_the_arguments_that_are_not_given() {
     let expected = [
         "chaos/one.yaml:1: ",
         "production (given)",
-        "1 read: 0 denied, 1 with warnings, 0 allowed",
+        "1 read: 0 denied, 1 allowed (1 with warnings)",
     ];
     assert_output(&check(&dir, &[]), 0, &expected);
     assert_output(&check(&dir, &["--project=."]), 0, &expected);

@@ -121,7 +121,7 @@ fn missing_pods_are_a_warning_unless_a_world_is_required() {
     let warned = check(&object, None, &[]);
     assert_eq!(warned.code, Some(0), "{}", warned.describe());
     assert!(warned.out.contains("specify --world or --context"), "{}", warned.out);
-    assert!(warned.out.contains("1 judged without pods"), "{}", warned.out);
+    assert!(warned.out.contains("1 could not be judged without pods"), "{}", warned.out);
     let failed = check(&object, None, &["--require-world"]);
     assert_eq!(failed.code, Some(2), "{}", failed.describe());
     let complete = check(&object, None, &["web.yaml", "--require-world"]);

@@ -32,6 +32,9 @@ For their descriptions, run for example `kubectl explain experimentrun.status.re
 /// Returns a short description of the type of a field.
 fn type_name(schema: &Value) -> String {
     if let Some(values) = schema["enum"].as_array() {
+        if let [Value::Number(only), ..] = values.as_slice() {
+            return format!("`{only}`");
+        }
         let names: Vec<&str> = values.iter().filter_map(Value::as_str).collect();
         if names == action_names() {
             return "[action](../guides/policies.md#names-of-actions)".to_owned();

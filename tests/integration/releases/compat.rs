@@ -70,7 +70,8 @@ fn lines(names: &BTreeSet<String>) -> String {
 
 /// Adds `command… --flag` for each flag and alias in the help of a command and its subcommands.
 fn flags(command: &[&str], found: &mut BTreeSet<String>) {
-    let help = run(&[command, &["--help"]].concat()).out;
+    let asks: &[&str] = if command.is_empty() { &["help", "--all"] } else { &["--help"] };
+    let help = run(&[command, asks].concat()).out;
     let (head, options) = help.split_once("\nOptions:\n").unwrap();
     let is_quoted = |line: &str| line.split(' ').next().unwrap().contains('`');
     for line in options.lines().map(str::trim_start) {

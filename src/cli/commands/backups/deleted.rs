@@ -15,7 +15,7 @@ use crate::base::object::escape_to_one_line;
 use crate::cli::inputs::records::Records;
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
-use crate::cli::terminal::columns::columns;
+use crate::cli::terminal::columns;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::write_sanitized;
 use crate::cluster::k8s::database_records;
@@ -203,10 +203,11 @@ fn table(records: &[&DeletionRecord], states: &States<'_>, now: Timestamp) -> St
         ]
     });
     let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).collect();
-    format!(
-        "{}\n`firebreak backups --deleted NAMESPACE/NAME` prints what a restore needs, and `firebreak undelete` does it.\n",
-        columns(&rows)
-    )
+    let mut text = columns::table(&rows);
+    if columns::has_headers() {
+        text += "\n`firebreak backups --deleted NAMESPACE/NAME` prints what a restore needs, and `firebreak undelete NAMESPACE/NAME` does it.\n";
+    }
+    text
 }
 
 /// Renders the records of one name as YAML comments, followed by the objects that restore the newest.

@@ -18,16 +18,19 @@ use crate::base::calendar::parse_own_duration;
 use crate::cli::commands::databases::select;
 use crate::cli::inputs::cluster::ClusterArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
+use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::project::{HasInputs, Inputs};
+use crate::cli::inputs::selector::SelectorArgs;
 use crate::cli::terminal::Outcome;
+use crate::cli::terminal::columns::has_headers;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text, write_sanitized};
 use crate::model::assessment::{Assessment, DEFAULT_BACKUP_MAX_AGE};
 use report::{BackupsReport, DatabaseBackups};
 
 /// Arguments of `backups`.
-#[derive(Debug, Clone, Args)]
+#[derive(Debug, Clone, Default, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct BackupsArgs {
     /// Database to show, as NAME or NAMESPACE/NAME. Defaults to all
@@ -37,11 +40,13 @@ pub(crate) struct BackupsArgs {
     /// Namespace to list. Defaults to all
     #[arg(long, short)]
     namespace: Option<String>,
+    #[command(flatten)]
+    labels: SelectorArgs,
     /// List the databases that were deleted instead. With a name, print what its restore needs
-    #[arg(long)]
+    #[arg(long, conflicts_with = "selector")]
     deleted: bool,
     /// List the volumes that firebreak has set to Retain instead. With a name, print the command that frees its spare ones
-    #[arg(long, conflicts_with_all = ["deleted", "world"])]
+    #[arg(long, conflicts_with_all = ["deleted", "world", "selector"])]
     volumes: bool,
     /// Also print the command that destroys the volumes which may be the only copy of that database
     #[arg(long, requires_all = ["volumes", "name"])]
@@ -83,13 +88,19 @@ pub(crate) fn default_rule() -> BackupRule {
 }
 
 impl BackupsArgs {
+    /// Returns the arguments of `backups --deleted`.
+    pub(crate) fn of_deleted(live: &LiveClusterArgs, namespace: Option<String>) -> Self {
+        let cluster = ClusterArgs { live: live.with_context_name(), ..ClusterArgs::default() };
+        Self { deleted: true, cluster, namespace, ..Self::default() }
+    }
+
     fn read(&self) -> anyhow::Result<BackupsReport> {
         let overrides = PolicyOverride::read(&self.policy)?;
         let namespace = self.namespace.as_deref();
         let name = self.name.as_deref();
         let inventory =
             self.cluster.read_visible_inventory(overrides.profiles(), namespace, name)?;
-        let groups = select(&inventory, namespace, name)?;
+        let groups = self.labels.narrow(select(&inventory, namespace, name)?, &inventory)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
         let groups = groups.into_iter();
         let databases = groups.filter_map(|it| Assessment::of_data(&inventory, it, now));
@@ -104,7 +115,9 @@ impl BackupsArgs {
         let declared = inventory
             .declared()
             .iter()
-            .filter(|declared| !declared.has_members)
+            .filter(|declared| {
+                !declared.has_members && self.labels.matches(&declared.group, &inventory)
+            })
             .map(|declared| &declared.group);
         let declared = declared
             .filter(|group| name.is_none() && namespace.is_none_or(|own| group.namespace == own));
@@ -174,9 +187,11 @@ impl FleetCommand for BackupsArgs {
         let rows = |report: &BackupsReport| text::rows(report, self.format);
         let responses =
             fleet.print_table(self, Self::read, text::header(self.format), rows, out)?;
-        writeln!(out)?;
-        for (cluster, report) in &responses.results {
-            fleet.write_lines(cluster, &sanitize_text(&text::problems(report)), out)?;
+        if has_headers() {
+            writeln!(out)?;
+            for (cluster, report) in &responses.results {
+                fleet.write_lines(cluster, &sanitize_text(&text::problems(report)), out)?;
+            }
         }
         responses.conclude(|report| self.outcome(report), out)
     }

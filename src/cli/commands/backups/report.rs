@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::api::policy::limits::{BackupRule, OnUnknown};
 use crate::guard::policy::ReasonCode;
 use crate::model::assessment::{
-    self, Archive, Assessment, Evidence, Loss, NoBackup, Remains, Scenario, Survival,
+    self, Archive, Assessment, Evidence, Loss, NoBackup, Placement, Remains, Scenario, Survival,
 };
 use crate::model::inventory::Inventory;
 use crate::risk::Reason;
@@ -58,7 +58,9 @@ pub(crate) struct DatabaseBackups {
     /// What a recent backup would outlive; `None` without one.
     pub(super) outlives: Option<Outlives>,
     pub(super) evidence: Option<BackupEvidence>,
-    pub(super) problems: Vec<Problem>,
+    pub(crate) problems: Vec<Problem>,
+    /// What is unknown about a backup that counts.
+    pub(super) warnings: Vec<String>,
 }
 
 /// Whether a backup would outlive each loss; `None` if that is unknown.
@@ -155,9 +157,12 @@ pub(super) struct RestoreTestReport {
 }
 
 #[derive(Serialize)]
-pub(super) struct Problem {
-    pub(super) reason: &'static str,
-    pub(super) message: String,
+pub(crate) struct Problem {
+    /// The reason with which a policy would deny chaos.
+    reason: &'static str,
+    /// The name that `risks` has for it. It differs only for a missing backup, which policies call stale.
+    pub(crate) finding: &'static str,
+    pub(crate) message: String,
 }
 
 impl BackupsReport {
@@ -222,8 +227,20 @@ impl DatabaseBackups {
                 Evidence::Declared => BackupEvidence::Declared,
             }),
             problems: problems(database, rule, inventory),
+            warnings: Vec::from_iter(backup.and_then(|_| unknown_store_warning(database))),
         }
     }
+}
+
+/// `risks` reports this as `BackupUnknown`. It fails no check here, because the backup is recent.
+fn unknown_store_warning(database: Assessment<'_>) -> Option<String> {
+    if !matches!(database.placement(), Placement::Unknown | Placement::Variable(_)) {
+        return None;
+    }
+    let name = format!("{}/{}", database.group.namespace, database.group.name);
+    Some(format!(
+        "it is unknown where the backups of {name} are stored, and so whether they would outlive it; see `firebreak risks {name}`"
+    ))
 }
 
 fn recovery_window(database: Assessment<'_>) -> RecoveryWindow {
@@ -256,11 +273,11 @@ fn problems(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -
         .into_iter()
         .filter(|problem| !(is_required_anyway(problem) || allows_unknown && problem.is_unknown()))
         .map(|problem| {
-            // This command names a missing backup as policies do.
-            let reason =
-                Some(Reason::of_problem(&problem)).filter(|reason| *reason != Reason::NoBackup);
+            let finding = Reason::of_problem(&problem);
+            let reason = if finding == Reason::NoBackup { Reason::BackupStale } else { finding };
             Problem {
-                reason: reason.unwrap_or(Reason::BackupStale).name(),
+                reason: reason.name(),
+                finding: finding.name(),
                 message: database.describe(&problem),
             }
         });
@@ -269,6 +286,10 @@ fn problems(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -
             .into_iter()
             .flatten()
             .filter(|problem| !allows_unknown || problem.reason != ReasonCode::BackupUnknown)
-            .map(|problem| Problem { reason: problem.reason.name(), message: problem.message });
+            .map(|problem| Problem {
+                reason: problem.reason.name(),
+                finding: problem.reason.name(),
+                message: problem.message,
+            });
     found.chain(required).collect()
 }

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 
 use super::report::{BackupsReport, DatabaseBackups, RecoveryWindow, Schedule, WindowState};
 use crate::base::calendar::format_age;
-use crate::cli::terminal::columns::columns;
+use crate::cli::terminal::columns::{columns, has_headers, table};
 use crate::cli::terminal::output::TableFormat;
 
 /// Number of columns without `-o wide`.
@@ -41,7 +41,7 @@ pub(super) fn write(
     report: &BackupsReport,
     format: TableFormat,
 ) -> Result<()> {
-    if report.databases.is_empty() {
+    if report.databases.is_empty() && has_headers() {
         return writeln!(
             out,
             "No databases were recognized (workloads read: {}).",
@@ -50,7 +50,11 @@ pub(super) fn write(
     }
     let rows: Vec<_> =
         [header(format).map(str::to_owned)].into_iter().chain(rows(report, format)).collect();
-    writeln!(out, "{}\n{}", columns(&rows), problems(report))
+    write!(out, "{}", table(&rows))?;
+    if has_headers() {
+        writeln!(out, "\n{}", problems(report))?;
+    }
+    Ok(())
 }
 
 pub(super) fn rows(report: &BackupsReport, format: TableFormat) -> Vec<[String; WIDE]> {
@@ -64,8 +68,10 @@ pub(super) fn rows(report: &BackupsReport, format: TableFormat) -> Vec<[String; 
 /// Formats the problems and their count.
 pub(super) fn problems(report: &BackupsReport) -> String {
     let problems = report.databases.iter().flat_map(|it| &it.problems);
-    let problems = problems.map(|it| [it.reason.to_owned(), it.message.clone()]);
-    let problems: Vec<_> = problems.collect();
+    let problems = problems.map(|it| [it.finding.to_owned(), it.message.clone()]);
+    let mut problems: Vec<_> = problems.collect();
+    let warnings = report.databases.iter().flat_map(|database| &database.warnings);
+    problems.extend(warnings.map(|warning| ["warning".to_owned(), warning.clone()]));
     let gap = if problems.is_empty() { "" } else { "\n" };
     let with_problems = report.summary.with_problems;
     let all = report.summary.databases;
@@ -92,7 +98,7 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
     };
     let drill = it.last_restore_test.as_ref();
     let outlives = it.outlives.as_ref();
-    let state = it.problems.first().map_or("OK", |it| it.reason);
+    let state = it.problems.first().map_or("OK", |it| it.finding);
     [
         it.namespace.clone(),
         name,

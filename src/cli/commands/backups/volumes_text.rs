@@ -11,7 +11,7 @@ use super::volumes::{KeptVolume, Role, annotation_path, hand_back};
 use crate::base::calendar::format_age;
 use crate::base::shell::shell_quote;
 use crate::cli::inputs::kubectl::ClusterFlags;
-use crate::cli::terminal::columns::columns;
+use crate::cli::terminal::columns::table;
 use crate::cli::terminal::output::TableFormat;
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::model::assessment::age_of;
@@ -76,7 +76,7 @@ impl Listing<'_> {
                     .map(str::to_owned),
             );
         }
-        columns(&rows)
+        table(&rows)
     }
 
     fn table_of_volumes(&self) -> String {
@@ -98,7 +98,7 @@ impl Listing<'_> {
                 .map(str::to_owned),
             );
         }
-        columns(&rows)
+        table(&rows)
     }
 
     fn only_copy_advice(&self) -> Option<String> {

@@ -173,22 +173,28 @@ impl CheckOutput {
         Some(footer::gate_line(base, denied.chain(self.failing_risks().cloned()).chain(unread)))
     }
 
-    /// Unlike the JSON summary, which counts decisions, this counts an allowed object by its warnings.
+    /// Unlike the JSON summary, which counts decisions, this counts each object by what its text says.
     pub(super) fn counts_line(&self) -> String {
         let mut summary = self.summary();
         let allowed = self.judged.iter().filter(|judged| {
-            judged.verdict.passed.is_none() && judged.verdict.decision == Decision::Allow
+            let verdict = &judged.verdict;
+            verdict.passed.is_none() && verdict.decision != Decision::Deny && !judged.is_unjudged()
         });
-        let warned = allowed
-            .filter(|judged| !judged.verdict.warnings.is_empty() || judged.is_unjudged())
-            .count();
-        summary.allowed -= warned;
-        summary.warned += warned;
+        let has_warnings = |judged: &&LocatedVerdict| {
+            judged.verdict.decision == Decision::Warn || !judged.verdict.warnings.is_empty()
+        };
+        summary.warned = allowed.clone().filter(has_warnings).count();
+        summary.allowed = allowed.count();
         summary.failed -= self.unjudged_failures;
         let others = self.diagnostics
             + self.remarks.iter().filter(|remark| remark.starts_with("warning: ")).count();
         let unjudged = self.judged.iter().filter(|judged| judged.unjudged.is_some()).count();
+        let passed =
+            self.judged.iter().filter(|it| it.verdict.passed.is_some() && it.unjudged.is_none());
         let further = [
+            (passed.count(), "not judged"),
+            (summary.skipped, "skipped"),
+            (summary.failed, "unreadable"),
             (unjudged, "could not be judged"),
             (self.unrendered.len(), "not rendered"),
             (self.risks.as_ref().map_or(0, |risks| risks.count), "new high or critical risks"),
@@ -235,6 +241,15 @@ impl CheckOutput {
             }
         } else {
             backup_defaults::write_notices(out, &self.previews)?;
+        }
+        if let Some(violation) =
+            self.denied().find_map(|verdict| verdict.enforced(Enforcement::Deny).next())
+        {
+            writeln!(
+                out,
+                "`firebreak explain {}` says more about a reason.",
+                violation.code().name()
+            )?;
         }
         footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;
         writeln!(out, "{}", self.policies_line())?;
@@ -302,20 +317,17 @@ fn counts_line(summary: &Summary, further: &[(usize, &str)]) -> String {
         0 => "denied",
         _ => &unreadable,
     };
+    let allowed = match summary.warned {
+        0 => "allowed".to_owned(),
+        warned => format!("allowed ({warned} with warnings)"),
+    };
     footer::counts_line(
         summary.read,
-        &[
-            (summary.denied, denied),
-            (summary.warned, "with warnings"),
-            (summary.allowed, "allowed"),
-        ],
+        &[(summary.denied, denied), (summary.allowed, &allowed)],
         &[
             &[
                 (summary.would_be_denied, "would be denied without Audit mode"),
-                (summary.partly_judged, "judged without pods"),
-                (footer::total(&summary.not_judged), "not judged"),
-                (summary.skipped, "skipped"),
-                (summary.failed, "unreadable"),
+                (summary.partly_judged, "could not be judged without pods"),
             ],
             further,
         ]

@@ -15,6 +15,7 @@ use crate::cli::inputs::cluster::ClusterArgs;
 use crate::cli::inputs::lookup::NotFound;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::project::{HasInputs, Inputs};
+use crate::cli::inputs::selector::SelectorArgs;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::write_sanitized;
@@ -33,6 +34,8 @@ pub(crate) struct DatabasesArgs {
     /// Namespace to list. Defaults to all
     #[arg(long, short)]
     namespace: Option<String>,
+    #[command(flatten)]
+    labels: SelectorArgs,
     /// Files or directories with DatabaseProfiles to use in addition to those of the cluster
     #[arg(long, visible_alias = "profile")]
     policy: Vec<String>,
@@ -53,7 +56,8 @@ impl DatabasesArgs {
     }
 
     fn report(&self, inventory: &Inventory) -> anyhow::Result<DatabasesReport> {
-        let mut groups = select(inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        let groups = select(inventory, self.namespace.as_deref(), self.name.as_deref())?;
+        let mut groups = self.labels.narrow(groups, inventory)?;
         // The copy of a restore drill is shown only by name.
         groups.retain(|group| !group.is_scratch || self.name.is_some());
         let now = self.now.unwrap_or_else(Timestamp::now);

@@ -180,7 +180,7 @@ fn unknown(database: &Database, assessment: Assessment<'_>, needs_backup: bool) 
     };
     if matches!(database.writer, Writer::Untold { .. }) {
         unknown
-            .push("the leader is unknown, so every member is protected as the leader".to_owned());
+            .push("the primary is unknown, so every member is protected as the primary".to_owned());
     }
     unknown.extend(assessment.health().unverified_standbys());
     unknown.extend(assessment.health().replica_remark());

@@ -5,7 +5,7 @@ use std::io::{Result, Write};
 use super::assessment::AssessmentReport;
 use super::report::{DatabaseReport, DatabasesReport, LeaderState, MemberReport, QuorumReport};
 use crate::base::object::escape_to_one_line;
-use crate::cli::terminal::columns::columns;
+use crate::cli::terminal::columns::{columns, has_headers, table};
 use crate::cli::terminal::output::TableFormat;
 
 /// Number of columns without `-o wide`.
@@ -17,7 +17,7 @@ pub(super) fn header(format: TableFormat) -> [&'static str; 12] {
         "NAME",
         "ENGINE",
         "READY",
-        "LEADER",
+        "PRIMARY",
         "QUORUM",
         "MAY LOSE",
         "STATE",
@@ -36,7 +36,7 @@ pub(super) fn list(
     format: TableFormat,
 ) -> Result<()> {
     let DatabasesReport { databases, without_volume, workloads, .. } = report;
-    if databases.is_empty() && without_volume.is_empty() {
+    if databases.is_empty() && without_volume.is_empty() && has_headers() {
         return writeln!(
             out,
             "No databases were recognized (workloads read: {workloads}). `firebreak init profile` drafts a profile for a workload."
@@ -45,9 +45,9 @@ pub(super) fn list(
     let rows = [header(format).map(str::to_owned)].into_iter();
     let rows: Vec<_> = rows.chain(databases.iter().map(|database| row(database, format))).collect();
     if !databases.is_empty() {
-        write!(out, "{}", columns(&rows))?;
+        write!(out, "{}", table(&rows))?;
     }
-    for database in without_volume {
+    for database in without_volume.iter().filter(|_| has_headers()) {
         writeln!(
             out,
             "{} has no PersistentVolumeClaim, so its data goes with its pod.",
@@ -101,7 +101,7 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
     let members = format!("{} of {} are ready", ready(it), it.size);
     let facts = [
         ("Members:", members, &sources.members),
-        ("Leader:", leader(it), &sources.leader),
+        ("Primary:", leader(it), &sources.leader),
         ("Standbys:", names(it, |it| it.standby), &sources.standbys),
         ("Quorum:", quorum(it), &sources.quorum),
         ("State:", state, &sources.health),
@@ -141,7 +141,7 @@ fn ready(it: &DatabaseReport) -> usize {
 
 fn role(member: &MemberReport) -> &'static str {
     match (member.leader, member.standby) {
-        (true, _) => "leader",
+        (true, _) => "primary",
         (false, true) => "standby",
         (false, false) => "member",
     }
@@ -168,7 +168,7 @@ fn leader(it: &DatabaseReport) -> String {
 
 fn may_lose(database: &DatabaseReport) -> String {
     match (database.may_lose, database.leader) {
-        (count @ 1.., LeaderState::Known) => format!("{count}, not the leader"),
+        (count @ 1.., LeaderState::Known) => format!("{count}, not the primary"),
         (count, _) => count.to_string(),
     }
 }

@@ -25,7 +25,7 @@ use jiff::Timestamp;
 use crate::base::calendar::parse_own_duration;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::live::LiveClusterArgs;
-use crate::cli::inputs::session::{Session, Stop, parse_database};
+use crate::cli::inputs::session::{Session, Stop, parse_database, with_namespace};
 use crate::cli::terminal::Outcome;
 use crate::model::inventory::{Inventory, is_scratch_name};
 use target::{Target, parse_backup, parse_target};
@@ -37,6 +37,9 @@ pub(crate) struct RestoreArgs {
     /// The database, or with --discard its copy
     #[arg(value_name = "NAMESPACE/NAME", value_parser = parse_database)]
     database: (String, String),
+    /// Namespace of the database. Defaults to the namespace of the kubeconfig context
+    #[arg(long, short)]
+    namespace: Option<String>,
     #[command(flatten)]
     live: LiveClusterArgs,
     /// The time, such as "20m ago" or "2027-03-08 14:05:00+01:00", or `latest` for all that is archived
@@ -85,6 +88,12 @@ struct Restorer<'r, 'o> {
 
 impl RestoreArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let database =
+            with_namespace(self.database.clone(), self.namespace.as_deref(), &self.live)?;
+        Self { database, ..self.clone() }.restore_or_discard(out)
+    }
+
+    fn restore_or_discard(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let now = Timestamp::now();
         let (namespace, name) = &self.database;
         let inventory = if self.discard {

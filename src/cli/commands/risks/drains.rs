@@ -185,11 +185,9 @@ impl Output<'_> {
     fn add_outages(&mut self, outages: &[Outage], inventory: &Inventory) -> Vec<Value> {
         let record = |outage: &Outage| {
             let group = inventory.group(outage.group);
-            let message = format!("{group} {}", outage.extent);
+            let message = outage.describe(inventory);
             self.line(&format!("  {message}"));
-            if group.database.is_some() || outage.is_proxy {
-                self.worst = self.worst.min(Safety::Disrupted);
-            }
+            self.worst = self.worst.min(outage.safety(inventory));
             with_database(json!({"message": message}), group)
         };
         outages.iter().map(record).collect()
@@ -201,8 +199,9 @@ impl Output<'_> {
             .nodes()
             .filter(|(_, node)| args.may_drain.iter().any(|name| node.name == *name));
         let nodes: Vec<NodeId> = named.map(|(id, _)| id).collect();
-        let DrainCheck { obstacles, outages, notes, down_already, .. } =
-            input.drains(args).may_drain(&nodes);
+        let check = input.drains(args).may_drain(&nodes);
+        self.worst = self.worst.min(check.safety(inventory));
+        let DrainCheck { obstacles, outages, notes, down_already, .. } = check;
         for note in &notes {
             self.add_note(note);
         }
@@ -217,7 +216,6 @@ impl Output<'_> {
             self.record("down", record);
         }
         for obstacle in obstacles {
-            self.worst = Safety::Outage;
             self.line(&format!("Blocked: {}", obstacle.message));
             self.record("obstacles", json!({"message": obstacle.message}));
             self.awaited.get_or_insert(obstacle.message);

@@ -28,6 +28,7 @@ use crate::cli::inputs::cluster::ClusterArgs;
 use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::repository::RepositoryArgs;
+use crate::cli::inputs::selector::SelectorArgs;
 use crate::cli::report::formats::CiFormat;
 use crate::cli::report::templates;
 use crate::cli::terminal::Outcome;
@@ -37,22 +38,24 @@ use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::risk::{AcceptedRisk, Domain, Limits, Severity, linked_copies};
 pub(crate) use input::RiskInput;
 pub(crate) use new_risks::{Change as RiskChange, NewRisks};
-use report::ClusterSource;
+use report::{ClusterSource, Selected};
 pub(crate) use report::{RisksReport, report_of};
 
 /// Arguments of `risks`.
 #[derive(Debug, Clone, Default, Args)]
 #[expect(clippy::struct_excessive_bools, reason = "they are independent flags")]
-#[command(group(ArgGroup::new("maintenance").args(["lose", "drain_order", "may_drain"]).conflicts_with_all(["namespace", "database", "fail_on", "explain", "all"])))]
+#[command(group(ArgGroup::new("maintenance").args(["lose", "drain_order", "may_drain"]).conflicts_with_all(["namespace", "selector", "database", "fail_on", "explain", "all"])))]
 #[command(group(ArgGroup::new("drain").args(["drain_order", "may_drain"])))]
 pub(crate) struct RisksArgs {
-    /// Manifests or a repository to read instead of a cluster, or a database as NAMESPACE/NAME
+    /// Manifests or a repository to read instead of a cluster, or a database as NAME or NAMESPACE/NAME
     paths: Vec<String>,
     #[command(flatten)]
     pub(crate) cluster: ClusterArgs,
     /// Namespace to list. Defaults to all
     #[arg(long, short)]
     namespace: Option<String>,
+    #[command(flatten)]
+    labels: SelectorArgs,
     /// Database to explain, as NAME or NAMESPACE/NAME
     #[arg(long, short, value_name = "NAME")]
     database: Option<String>,
@@ -261,7 +264,7 @@ impl RisksArgs {
         for ((cluster, input), copies) in
             clusters.iter().zip(linked_copies(&inventories, is_partial))
         {
-            match input.select(self.namespace.as_deref(), self.database.as_deref()) {
+            match self.select(input) {
                 Ok(selected) => {
                     let source = ClusterSource { name: cluster, flags: &input.flags };
                     let mut rows =
@@ -281,6 +284,17 @@ impl RisksArgs {
         }
         report.findings.sort_by_key(|row| row.finding.rank());
         Ok(report)
+    }
+
+    fn select<'i>(&self, input: &'i RiskInput) -> anyhow::Result<Selected<'i>> {
+        let inventory = &input.inventory;
+        let mut selected = input.select(self.namespace.as_deref(), self.database.as_deref())?;
+        selected.groups.retain(|id, _| self.labels.matches(inventory.group(*id), inventory));
+        selected.declared.retain(|(declared, _)| self.labels.matches(&declared.group, inventory));
+        let databases =
+            selected.groups.keys().filter(|id| inventory.group(**id).database.is_some());
+        self.labels.require_match(databases.count() + selected.declared.len())?;
+        Ok(selected)
     }
 
     fn write_report(&self, report: &RisksReport<'_>, out: &mut dyn Write) -> anyhow::Result<()> {
@@ -316,11 +330,9 @@ fn in_cluster(cluster: &str, text: &str) -> String {
     if cluster.is_empty() { text.to_owned() } else { format!("{cluster}: {text}") }
 }
 
-/// Whether an argument has the form NAMESPACE/NAME, and is no path.
+/// Whether an argument has the form NAME or NAMESPACE/NAME, and is no path.
 fn is_database_name(argument: &str) -> bool {
-    let parts = argument.split_once('/');
-    parts.is_some_and(|(namespace, name)| is_dns_label(namespace) && is_dns_label(name))
-        && !Path::new(argument).exists()
+    argument.splitn(2, '/').all(is_dns_label) && !Path::new(argument).exists()
 }
 
 impl HasInputs for RisksArgs {
@@ -328,6 +340,7 @@ impl HasInputs for RisksArgs {
         if let [only] = &self.paths[..]
             && is_database_name(only)
             && self.database.is_none()
+            && self.base.is_none()
             && !self.is_maintenance()
         {
             self.database = self.paths.pop();

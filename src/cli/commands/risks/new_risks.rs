@@ -109,7 +109,7 @@ fn describe(rows: &[&Row<'_>]) -> Vec<String> {
             reason.meaning()
         ));
         lines.extend(first.finding.evidence.iter().map(|evidence| format!("  {evidence}")));
-        lines.push(format!("  fix: {}", first.finding.fix));
+        lines.extend(first.fix_lines("fix").iter().map(|line| format!("  {line}")));
         lines.push(format!(
             "  to accept it instead, give the database the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`, with the date on which that expires",
             reason.name()

@@ -84,7 +84,12 @@ impl Cause<'_> {
         lines.extend(
             example.map(|evidence| format!("  {}{evidence}", if is_common { "" } else { lead })),
         );
-        lines.push(format!("  fix: {fix}"));
+        if let Some(first) = covered.first() {
+            let has_name = first.finding.fix_for(first.group) != *fix;
+            let label =
+                if has_name && covered.len() > 1 { "fix, shown for the first" } else { "fix" };
+            lines.extend(first.fix_lines(label).iter().map(|line| format!("  {line}")));
+        }
         if !others.is_empty() {
             lines.push(format!("  with another fix: {}", name_list(&others, MAX_NAMES)));
         }

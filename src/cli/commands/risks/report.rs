@@ -17,8 +17,9 @@ use crate::cli::inputs::records::{Records, not_installed};
 use crate::cli::report::VERSION;
 use crate::cli::report::formats::location::RepoRoot;
 use crate::cli::report::formats::{self, EntryStatus, Findings, ReportEntry};
-use crate::cli::terminal::columns::columns;
+use crate::cli::terminal::columns::{has_headers, table};
 use crate::cli::terminal::output::TableFormat;
+use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::stored_runs::RUN_KIND;
 use crate::model::inventory::{Declared, Group, GroupId, Inventory};
 use crate::risk::{
@@ -314,9 +315,17 @@ impl<'i> RisksReport<'i> {
                 .chain(self.findings.iter().map(Row::cells))
                 .map(|row| format.cells(row, 5))
                 .collect();
-            for line in columns(&rows).lines() {
+            for line in table(&rows).lines() {
                 writeln!(out, "{}", line.trim_start())?;
             }
+        }
+        if !has_headers() {
+            for gap in &self.gaps {
+                print_diagnostic(&format!("the report is incomplete: {gap}"));
+            }
+            return Ok(());
+        }
+        if !self.findings.is_empty() {
             writeln!(out, "\nFor evidence and fixes, add --explain or --database NAME.")?;
         }
         self.write_summary(out)

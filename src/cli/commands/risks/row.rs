@@ -71,8 +71,18 @@ impl Row<'_> {
             self.database(),
             finding.reason.name().to_owned(),
             detail,
-            finding.fix.clone(),
+            finding.fix_for(self.group),
         ]
+    }
+
+    /// Returns the fix after a label: on the same line, or as a numbered list if it has several steps.
+    pub(super) fn fix_lines(&self, label: &str) -> Vec<String> {
+        let steps = self.finding.steps_for(self.group);
+        if let [only] = steps.as_slice() {
+            return vec![format!("{label}: {only}")];
+        }
+        let numbered = (1..).zip(steps).map(|(number, step)| format!("  {number}. {step}"));
+        [format!("{label}:")].into_iter().chain(numbered).collect()
     }
 
     pub(super) fn explanation(&self) -> Vec<String> {
@@ -88,7 +98,7 @@ impl Row<'_> {
                     format!("accepted until {}: {}", accepted.until, accepted.reason)
                 }),
             )
-            .chain([format!("fix: {}", finding.fix)])
+            .chain(self.fix_lines("fix"))
             .chain(commands.map(|change| format!("  {}", changes::command(change, self.flags))))
             .chain(finding.proof.map(|proof| format!("experiment: {}", proof.describe(self.group))))
             .map(|line| escape_to_one_line(&line))
@@ -116,7 +126,8 @@ impl Serialize for Row<'_> {
         map.serialize_entry("summary", finding.reason.meaning())?;
         map.serialize_entry("subjects", &finding.subjects)?;
         map.serialize_entry("evidence", &finding.evidence)?;
-        map.serialize_entry("fix", &finding.fix)?;
+        map.serialize_entry("fix", &finding.fix_for(group))?;
+        map.serialize_entry("steps", &finding.steps_for(group))?;
         let remedy = &finding.remedy;
         let changes: Vec<Value> =
             remedy.changes.iter().map(|change| changes::to_json(change, self.flags)).collect();

@@ -17,7 +17,7 @@ use crate::chaos::{
 };
 use crate::cli::inputs::lookup::elapsed;
 use crate::cli::inputs::team;
-use crate::cli::terminal::columns::{columns, qualified};
+use crate::cli::terminal::columns::{columns, qualified, table};
 use crate::cli::terminal::output::TableFormat;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::stored_runs::created;
@@ -336,7 +336,7 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> 
             or_none(Some(row.targets.join(","))),
         ]
     };
-    let table: Vec<_> = [header]
+    let lines: Vec<_> = [header]
         .into_iter()
         .chain(rows.iter().map(cells))
         .map(|row| format.cells(row, 8))
@@ -348,5 +348,5 @@ pub(super) fn render(rows: &[ChaosRow], now: Timestamp, format: TableFormat) -> 
         let errors = row.error.iter().map(|error| format!("its tool reports: {error}"));
         breaches.chain(errors).map(move |message| [String::new(), format!("{name}: {message}")])
     });
-    columns(&table) + &columns(&messages.collect::<Vec<_>>())
+    table(&lines) + &columns(&messages.collect::<Vec<_>>())
 }

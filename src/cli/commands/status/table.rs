@@ -15,6 +15,7 @@ use crate::base::object::escape_to_one_line;
 use crate::cli::commands::stop::progress::render_objects;
 use crate::cli::inputs::lookup::elapsed;
 use crate::cli::inputs::webhook_state::NOT_INSTALLED;
+use crate::cli::terminal::columns::has_headers;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::style::Paint;
 
@@ -90,10 +91,10 @@ impl Table {
         let rows: Vec<&RunRow> = report.runs.iter().filter(|row| !unchanged(row)).collect();
         let cells: Vec<Cells> =
             rows.iter().map(|row| self.format.cells(cells(row, report, now), NARROW)).collect();
-        if report.runs.is_empty() && before.is_none() {
+        if report.runs.is_empty() && before.is_none() && has_headers() {
             text.push_str("no experiment runs found\n");
         }
-        let first = !rows.is_empty() && self.widths == [0; HEADERS.len()];
+        let first = !rows.is_empty() && self.widths == [0; HEADERS.len()] && has_headers();
         let headers = first.then(|| self.format.cells(HEADERS, NARROW).map(str::to_owned));
         for row in headers.iter().chain(&cells) {
             for (width, cell) in self.widths.iter_mut().zip(row) {

@@ -83,10 +83,28 @@ pub(super) fn is_degraded(group: &Group, inventory: &Inventory) -> bool {
     Health::of(inventory, group).is_some_and(Health::needs_attention)
 }
 
-pub(super) fn has_backup_problems(group: &Group, inventory: &Inventory, now: Timestamp) -> bool {
-    Assessment::of_data(inventory, group, now).is_some_and(|database| {
-        DatabaseBackups::new(database, default_rule(), inventory).has_problems()
-    })
+/// Returns the databases that are degraded, and those with a backup problem, each with what is wrong.
+pub(super) fn troubles(inventory: &Inventory, now: Timestamp) -> [Vec<Value>; 2] {
+    let mut degraded = Vec::new();
+    let mut unprotected = Vec::new();
+    for (_, group) in all(inventory) {
+        let describe = |title: &str, message: &str| {
+            json!({"id": full_name(group), "namespace": &*group.namespace, "name": &*group.name,
+                "unit": &*group.unit, "title": title, "message": message})
+        };
+        if let Some(health) = Health::of(inventory, group).filter(|health| health.needs_attention())
+        {
+            let title = if health.is_serving() == Some(false) { "Not serving" } else { "Degraded" };
+            let problem = health.problem().unwrap_or_else(|| health.describe_members());
+            degraded.push(describe(title, &problem));
+        }
+        let backups = Assessment::of_data(inventory, group, now)
+            .map(|database| DatabaseBackups::new(database, default_rule(), inventory));
+        if let Some(problem) = backups.as_ref().and_then(|backups| backups.problems.first()) {
+            unprotected.push(describe(problem.finding, &problem.message));
+        }
+    }
+    [degraded, unprotected]
 }
 
 pub(super) fn all(inventory: &Inventory) -> impl Iterator<Item = (GroupId, &Group)> {

@@ -15,6 +15,7 @@ mod clusters;
 mod calendar;
 mod chaos;
 mod databases;
+mod drains;
 mod pages;
 mod fleet_pages;
 mod starting_points;

@@ -8,14 +8,16 @@ use serde_json::{Value, json};
 use super::params::{PAGE_SIZE, PROSE_PAGE_SIZE, Params};
 use super::source::{Snapshot, Source};
 use super::{calendar, chaos, databases};
+use crate::api::history::DenialRecord;
 use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{EXEMPTION, POLICY};
+use crate::cli::commands::explain::remedy_of_denial;
 use crate::cli::commands::report::chart;
 use crate::cli::commands::report::period::{exemption, requests, totals};
 use crate::cli::commands::report::run::run_report;
 use crate::cli::commands::review::clauses::clauses;
 use crate::cli::inputs::records::{DenialFilter, ExperimentRecord};
-use crate::guard::policy::Policy;
+use crate::guard::policy::{Policy, ReasonCode};
 use crate::model::inventory::Group;
 use crate::run::history::first_action;
 use crate::run::sanctioned::approval_command;
@@ -39,15 +41,17 @@ pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Valu
         .iter()
         .filter(|it| is_stopped(it) || approval_command(&it.object).is_some());
     let filter = DenialFilter { since: now.checked_sub(WEEK).ok(), ..DenialFilter::default() };
-    let all = || databases::all(&view.inventory);
+    let [degraded, unprotected] = databases::troubles(&view.inventory, *now);
+    let troubles = || degraded.iter().chain(&unprotected);
     json!({
         "chaos": params.page(&rows, PAGE_SIZE, |row| chaos::describe(row, &existing, snapshot, source)),
         "breached": rows.iter().filter(|it| it.has_breaches()).count(),
         "open": open, "waiting": waiting,
         "blocked": blocked.map(|it| experiment(it)).collect::<Vec<_>>(),
-        "databases": all().count(),
-        "degraded": all().filter(|it| databases::is_degraded(it.1, &view.inventory)).count(),
-        "backupProblems": all().filter(|(_, group)| databases::has_backup_problems(group, &view.inventory, *now)).count(),
+        "databases": databases::all(&view.inventory).count(),
+        "degraded": degraded.len(), "backupProblems": unprotected.len(),
+        "troubles": troubles().take(PROSE_PAGE_SIZE).collect::<Vec<_>>(),
+        "moreTroubles": troubles().skip(PROSE_PAGE_SIZE).count(),
         "denials": requests(&records.denials(&filter).0),
         "days": calendar::days(snapshot),
     })
@@ -125,12 +129,29 @@ pub(super) fn denials(snapshot: &Snapshot, params: &Params) -> Value {
     });
     let known = || records.pages.iter().flat_map(|it| &it.denials);
     json!({
-        "list": params.page(&all, PROSE_PAGE_SIZE, |it| json!(it)), "requests": requests(&all),
+        "list": params.page(&all, PROSE_PAGE_SIZE, |it| with_remedies(it)), "requests": requests(&all),
         "dropped": dropped, "oldest": records.first_denial(),
         "namespaces": known().map(|it| &it.namespace).filter(|it| !it.is_empty()).collect::<BTreeSet<_>>(),
         "reasons": known().flat_map(|it| &it.reasons).collect::<BTreeSet<_>>(),
         "policies": known().flat_map(|it| &it.policies).collect::<BTreeSet<_>>(),
     })
+}
+
+/// A record keeps only the start of its message, so its remedies are those that `explain` has for its reasons.
+fn with_remedies(denial: &DenialRecord) -> Value {
+    // A reason that is not built in is that of a CEL rule.
+    let of_rule = || remedy_of_denial(ReasonCode::RuleNotKept.name());
+    let mut remedies: Vec<String> = Vec::new();
+    for remedy in
+        denial.reasons.iter().filter_map(|reason| remedy_of_denial(reason).or_else(of_rule))
+    {
+        if !remedies.contains(&remedy) {
+            remedies.push(remedy);
+        }
+    }
+    let mut described = json!(denial);
+    described["remedies"] = json!(remedies);
+    described
 }
 
 pub(super) fn policies(snapshot: &Snapshot, params: &Params) -> Value {

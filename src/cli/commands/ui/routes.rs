@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::params::Params;
 use super::server::Console;
 use super::source::{Snapshot, Source};
-use super::{actions, databases, fleet_pages, pages, what_if};
+use super::{actions, databases, drains, fleet_pages, pages, what_if};
 use crate::api::policy::EXEMPTION;
 use crate::api::stop::EmergencyStop;
 use crate::cli::commands::report::period::Period;
@@ -119,7 +119,10 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
         ("runs", false) => Some(pages::runs(snapshot, params)),
         ("run", false) => pages::run(snapshot, params),
         ("denials", false) => Some(pages::denials(snapshot, params)),
-        ("policies" | "what-if" | "what-if-policy", _) if snapshot.team.is_some() => None,
+        ("drains" | "policies" | "what-if" | "what-if-policy", _) if snapshot.team.is_some() => {
+            None
+        }
+        ("drains", false) => Some(drains::page(snapshot, params)),
         ("policies", false) => Some(pages::policies(snapshot, params)),
         ("what-if", _) => Some(what_if::chaos(snapshot, params)),
         ("what-if-policy", _) => Some(what_if::policy(snapshot, params, &source.examples)),

@@ -27,8 +27,9 @@ use clap::{Args, ValueEnum};
 use crate::base::calendar::parse_own_duration;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::shell::shell_quote;
+use crate::cli::commands::backups::BackupsArgs;
 use crate::cli::inputs::live::LiveClusterArgs;
-use crate::cli::inputs::session::{Session, Stop, parse_database};
+use crate::cli::inputs::session::{Session, Stop, parse_database, with_namespace};
 use crate::cli::terminal::Outcome;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use plan::Plan;
@@ -37,8 +38,15 @@ use successor::Successor;
 /// Arguments of `undelete`.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct UndeleteArgs {
-    /// The deleted database
+    /// The deleted database. Without it, all are listed
     #[arg(value_name = "NAMESPACE/NAME", value_parser = parse_database)]
+    #[arg(required_if_eq_any = [("inspect", "true"), ("yes", "true")])]
+    name: Option<(String, String)>,
+    /// Namespace of the database. Defaults to the namespace of the kubeconfig context
+    #[arg(long, short)]
+    namespace: Option<String>,
+    /// The namespace and the name that those two arguments give.
+    #[arg(skip)]
     database: (String, String),
     #[command(flatten)]
     live: LiveClusterArgs,
@@ -80,8 +88,13 @@ struct Undeleter<'u, 'o> {
 
 impl UndeleteArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        let Some(name) = self.name.clone() else {
+            return BackupsArgs::of_deleted(&self.live, self.namespace.clone()).run(out);
+        };
+        let database = with_namespace(name, self.namespace.as_deref(), &self.live)?;
+        let args = &Self { database, ..self.clone() };
         Session::run(&self.live, out, async |session| {
-            Box::pin(Undeleter { args: self, session, client: &session.client }.run()).await
+            Box::pin(Undeleter { args, session, client: &session.client }.run()).await
         })
     }
 }

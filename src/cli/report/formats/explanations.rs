@@ -35,7 +35,7 @@ const OTHER_REASONS: [(&str, &str, &str); 12] = [
     (
         "NoBackups",
         "guides/backups.md",
-        "A database has no backups.\n\n*Why:* a backup is the last way to recover from a failed \
+        "A database has no backups. `firebreak risks` calls this `NoBackup`.\n\n*Why:* a backup is the last way to recover from a failed \
          experiment or any other incident. *Fix:* configure backups, or add \
          [BackupDefaults](../guides/backups.md) that do.",
     ),
@@ -95,6 +95,11 @@ const OTHER_REASONS: [(&str, &str, &str); 12] = [
     ),
 ];
 
+/// Returns the name, the page and the text of each finding that is no policy violation.
+pub(crate) fn other_reasons() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
+    OTHER_REASONS.into_iter()
+}
+
 /// Documentation of a reason: what it means, why it is checked and how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Explanation {
@@ -116,7 +121,7 @@ pub fn explanation(reason: &str) -> Option<Explanation> {
     let mut sections = sections.filter_map(|it| it.split_once('\n'));
     let Some((name, text)) = sections.find(|(name, _)| *name == reason) else {
         return crate::risk::Reason::named(reason).map(|risk| Explanation {
-            page: "reference/risk-rules.md#findings".to_owned(),
+            page: "reference/findings.md".to_owned(),
             text: risk.meaning(),
         });
     };

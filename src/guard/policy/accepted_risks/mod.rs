@@ -115,20 +115,9 @@ impl AcceptedRisk {
         })
     }
 
-    /// Whether it applies to a database. A label that the database lacks is that of its first member.
+    /// Whether it applies to a database.
     pub(crate) fn covers(&self, group: &Group, inventory: &Inventory) -> bool {
-        let mut members = group.members.iter().map(|member| &inventory.pod(*member).labels);
-        let is_selected = match members.next() {
-            Some(labels) => self.selector.requirements.iter().all(|required| {
-                required.matches(if group.labels.contains_key(&required.key) {
-                    &group.labels
-                } else {
-                    labels
-                })
-            }),
-            None => self.selector.matches(&group.labels),
-        };
-        is_selected
+        inventory.has_labels(group, &self.selector)
             && self.namespace.as_ref().is_none_or(|name| group.namespace == *name)
             && self.database.as_ref().is_none_or(|name| group.name == *name)
     }
