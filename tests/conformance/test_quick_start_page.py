@@ -156,7 +156,7 @@ def test_quick_start_protects_a_real_database(
 
     *uninstall, delete_crds = commands(PAGE, "Clean up", "Clean up")
     reader.follow(uninstall)
-    assert len(node.get("blastradiuspolicies")["items"]) == 3
+    assert len(node.get("blastradiuspolicies")["items"]) == 2
     pages = {page["metadata"]["name"].split("-")[0] for page in node.get("historypages")["items"]}
     assert {"denials", "runs"} <= pages
     reader.follow([delete_crds])

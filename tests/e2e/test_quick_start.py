@@ -67,7 +67,8 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
     assert all(image.startswith(f"{reader.registry}/firebreak:") for image in images(node))
     results.add("Quick start", "Passed (Recovered)", f"{len(reader.typed)} commands behaved as documented")
 
-    # The starter policies have fields that 0.2.0 lacks.
+    # The starter policies without an edition have fields that 0.2.0 lacks, and that can be removed one by one.
+    reader.follow([Command("firebreak init policy --context | kubectl apply -f -")])
     node.kubectl("delete", "sanctionedexperiments,experimentruns", "--all", "--all-namespaces")
     doctor = "firebreak doctor --rollback-to 0.2.0 --format json"
     [report] = reader.follow([Command(f"{doctor} # exits with 1")]).values()

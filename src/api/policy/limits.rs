@@ -109,8 +109,8 @@ pub struct OptIn {
     /// Required value of the label.
     #[schemars(length(max = 63))]
     pub value: String,
-    /// Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`. (The
-    /// field is not called `on`, which YAML parses as `true`.)
+    /// Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`.
+    // It is not called `on`, which YAML parses as `true`.
     #[serde(default)]
     pub scope: OptInScope,
 }

@@ -17,7 +17,7 @@ use crate::model::inventory::{
 
 pub(super) const VIEWER: &str = "list what the ClusterRole firebreak-viewer allows";
 
-const STARTER: &str = "draft policies with `firebreak init policy --context > policy.yaml`, and follow the steps in that file";
+const STARTER: &str = "draft policies with `firebreak init policy --context --edition 2027 > policy.yaml`, and follow the steps in that file";
 const LIMIT_DATABASES: &str = "apply the policy for databases that `firebreak init policy --context` drafts, with `enforcement: Deny`";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {

@@ -12,7 +12,7 @@ use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, GroupId, Inventory};
 
 const RECOMMENDED: &str = "turn every guard on: upgrade the release with `--reuse-values --values manifests/chart/values-recommended.yaml`, or apply overlays/recommended";
-const DRAFT: &str = "apply the draft policies, which deny nothing yet: `firebreak init policy --context | kubectl apply --filename -`";
+const DRAFT: &str = "apply the draft policies, which deny nothing yet: `firebreak init policy --context --edition 2027 | kubectl apply --filename -`";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 enum State {
