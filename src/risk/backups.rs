@@ -12,7 +12,7 @@ use crate::model::assessment::{
     gap_beyond, is_cache,
 };
 use crate::model::inventory::{BackupLink, Definition, Group, PlannedBackup, PodId};
-use crate::operators::Settings;
+use crate::operators::{DatabaseOperator, Settings};
 
 const REPAIR_SCHEDULE: &str = "resume its backup schedule, or add one that uses its store";
 
@@ -105,11 +105,20 @@ fn report(
     finding.fix(fix(subject, database, problem));
 }
 
+/// Returns how to set backups up. The commands that do so need a live cluster.
+fn setup_steps(subject: &Subject<'_>) -> &'static str {
+    let operator = DatabaseOperator::of_database(subject.group);
+    match operator.and_then(|operator| operator.backup_plugin.as_ref()) {
+        Some(plugin) if subject.inventory.is_from_manifests() => plugin.manual_setup,
+        Some(_) | None => subject.settings().backups,
+    }
+}
+
 fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -> String {
     if let Some(remedy) = database.remedy(problem) {
         return remedy.to_owned();
     }
-    let configure = subject.settings().backups;
+    let configure = setup_steps(subject);
     match problem {
         Problem::NoBackup(NoBackup::Missing) | Problem::Stale { .. } => match database.plan() {
             Plan::Scheduled | Plan::OfTool(_) => {
@@ -177,7 +186,7 @@ fn report_plan(
         Plan::Missing if subject.is_assumed => findings
             .add(Reason::NoBackup, "the manifests configure no backup")
             .proof(Proof::Restore)
-            .fix(subject.settings().backups),
+            .fix(setup_steps(subject)),
         Plan::PossibleDump => report(subject, database, unknown, findings),
         Plan::Missing | Plan::Unseen => report_unplanned(database.engine(), findings),
     }

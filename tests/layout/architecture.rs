@@ -35,6 +35,7 @@ const SERDE_USERS: &[&str] = &[
     "src/base/yaml/json.rs",
     "src/cluster/k8s/",
     "src/server/recording/",
+    "src/cli/help/",
     "src/cli/inputs/",
     "src/cli/report/",
     "src/cli/commands/",
@@ -175,6 +176,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cli/report/templates.rs",
             "src/model/inventory/profile/set.rs",
             "src/cli/commands/init/library.rs",
+            "src/cli/commands/explain/pages.rs",
         ],
     ),
     ("indicatif", &["src/cli/inputs/fleet/", "src/cli/commands/"]),
@@ -219,7 +221,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("pem", &["src/cluster/k8s/kubeconfig.rs"]),
     ("prometheus", &["src/cluster/telemetry/metrics/"]),
     ("rcgen", TLS_USERS),
-    ("pulldown_cmark", &["src/cli/commands/test/markdown.rs"]),
+    ("pulldown_cmark", &["src/cli/commands/test/markdown.rs", "src/cli/commands/explain/text.rs"]),
     (
         "regex",
         &[

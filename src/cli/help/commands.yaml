@@ -20,8 +20,8 @@ databases:
 ui:
   flags: [namespace, context, all-contexts, world]
   examples: |
-    firebreak ui              # print the link to the console
-    firebreak ui -n orders    # for a user who may read only this namespace
+    firebreak ui                      # print the link to the console
+    firebreak ui --world snapshot/    # look at a saved cluster
 explain:
   flags: [format]
   examples: |
@@ -119,7 +119,7 @@ exempt:
 test:
   flags: [filename, policy, only, update, min-coverage, format]
   examples: |
-    firebreak test policy-tests/    # run the policy tests in this directory
+    firebreak test policies/    # run the policy tests in this directory
 review:
   flags: [filename, from, to, fail-on, world, format]
   examples: |
@@ -178,7 +178,7 @@ dr validate:
 dr import:
   flags: [namespace, database, target, context]
   examples: |
-    firebreak dr import scenarios.json --namespace orders --database orders-db
+    firebreak dr import scenarios.json --namespace orders --database Cluster/orders-db
 dr coverage:
   flags: [policy, context, world]
   examples: |

@@ -37,6 +37,15 @@ pub(crate) enum Consistency {
     Cached,
 }
 
+/// Returns what happened to a connection. The outer errors only name the layers.
+pub(super) fn innermost_cause(error: &kube::Error) -> String {
+    let mut cause: &dyn std::error::Error = error;
+    while let Some(inner) = cause.source() {
+        cause = inner;
+    }
+    cause.to_string()
+}
+
 /// Error of an API request.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum ApiError {
@@ -135,6 +144,9 @@ pub(crate) async fn with_timeout<T>(
         }
         Ok(Err(kube::Error::Api(status))) => {
             Err(ApiError::Rejected { code: status.code, message: status.message.clone() })
+        }
+        Ok(Err(error @ kube::Error::Service(_))) => {
+            Err(ApiError::Unavailable(innermost_cause(&error)))
         }
         Ok(Err(error)) => Err(ApiError::Unavailable(error.to_string())),
         Err(_) => Err(ApiError::Unavailable(format!("request {}", describe_timeout(limit)))),

@@ -48,6 +48,8 @@ pub(crate) struct ManualBackup {
 
 /// A program that is installed beside an operator, and takes its backups.
 pub(crate) struct BackupPlugin {
+    /// Instruction to take backups with it, for a database whose manifests are edited by hand.
+    pub(crate) manual_setup: &'static str,
     /// Label of the Services of the operator's plugins.
     pub(crate) label: &'static str,
     /// Value of that label for this plugin.

@@ -53,6 +53,14 @@ fn without_undo(transition: &mut Transition<'_>, job: FaultJob<'_>) -> &'static 
     "the Job has ended; it has no undo, so firebreak has not checked what it left"
 }
 
+/// Says how to repair a fault whose Job does not end, as on a node whose kubelet it has stopped. Only a person can go on.
+pub(super) fn report_stuck(transition: &mut Transition<'_>, job: FaultJob<'_>) {
+    if !job.leaves_nothing() && job.undo(&transition.run.uid).is_none() {
+        let entry = report(transition, job, "the pod of the Job does not end");
+        transition.record(entry);
+    }
+}
+
 /// Makes the run end with an error, and stops further chaos on the database until a person has looked at it.
 fn report(transition: &mut Transition<'_>, job: FaultJob<'_>, cause: &str) -> &'static str {
     let ending = transition.run.status.message.as_deref().unwrap_or("the Job has ended");
@@ -82,7 +90,16 @@ mod tests {
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 
     /// Advances a run whose Job has these annotations, and was killed after its fault was seen.
-    fn after_kill(mut annotations: Value, undo: Option<CheckOutcome>) -> Step {
+    fn after_kill(annotations: Value, undo: Option<CheckOutcome>) -> Step {
+        reverting(annotations, undo, ToolState::Failed("the Job failed".to_owned()), NOW)
+    }
+
+    fn reverting(
+        mut annotations: Value,
+        undo: Option<CheckOutcome>,
+        state: ToolState,
+        now: Timestamp,
+    ) -> Step {
         annotations["firebreak.dev/target"] = json!("db/pg-1");
         let container = json!({"args": ["break"], "readinessProbe": {}});
         let labels = json!({"firebreak.dev/run": "drill-1", "firebreak.dev/run-uid": "run"});
@@ -103,12 +120,11 @@ mod tests {
             reverted_at: None,
         });
         let mut observed = observed(Observation::Seen(true));
-        let failed = ToolState::Failed("the Job failed".to_owned());
-        observed.object = Observation::Seen(Some(object_state("it", failed)));
+        observed.object = Observation::Seen(Some(object_state("it", state)));
         let check =
             |result| Check { name: job_undo::CHECK.to_owned(), result, seen: "logs".to_owned() };
         observed.checks.extend(undo.map(check));
-        advance(&run, &observed, NOW)
+        advance(&run, &observed, now)
     }
 
     fn may_remain(step: &Step) -> bool {
@@ -125,6 +141,19 @@ mod tests {
         assert!(step.status.timeline.iter().all(|entry| !entry.what.contains("reverted")));
         assert!(may_remain(&after_kill(json!({}), None)));
         assert!(!may_remain(&after_kill(json!({"firebreak.dev/undo": "none"}), None)));
+    }
+
+    #[test]
+    fn job_whose_pod_does_not_end_gets_its_repair_printed() {
+        let after = |seconds| {
+            let now = Timestamp::from_second(seconds).unwrap();
+            reverting(json!({"firebreak.dev/repair": "wake it"}), None, ToolState::InEffect, now)
+        };
+        assert!(!may_remain(&after(60)));
+        let stuck = after(130);
+        assert!(may_remain(&stuck));
+        assert_eq!(stuck.status.phase, RunPhase::Reverting);
+        assert!(stuck.status.message.unwrap().ends_with("does not end. To repair it: wake it"));
     }
 
     #[test]

@@ -169,6 +169,9 @@ pub(super) fn wait_for_end(transition: &mut Transition<'_>) {
     }
     transition.record(STUCK_MESSAGE);
     transition.emit_event(CLEANUP_STUCK, STUCK_MESSAGE);
+    if let Some(job) = started_job(transition) {
+        job_end::report_stuck(transition, job);
+    }
 }
 
 /// Enters `Verifying` once nothing of the fault remains.

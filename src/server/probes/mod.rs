@@ -60,6 +60,7 @@ use tokio::time::Instant;
 use crate::api::experiment::probe::{BreakerSpec, ProbeSpec};
 use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::api::experiment::series::RunSeries;
+use crate::api::experiment::status::CheckOutcome;
 use crate::api::experiment::status::{ExperimentRunStatus, RunPhase};
 use crate::cluster::k8s::Clock;
 use crate::cluster::telemetry::metrics::probes::ProbeTraffic;
@@ -386,7 +387,7 @@ impl RunState {
 
     fn result(&self, spec: &ProbeSpec) -> ProbeResult {
         self.runner(spec).map_or_else(
-            || runner::unknown_result(&spec.name, "this run has too many probes"),
+            || unknown_result(&spec.name, "this run has too many probes"),
             ProbeRunner::result,
         )
     }
@@ -423,5 +424,15 @@ impl Measurements {
         self.latency.merge(&other.latency);
         self.acknowledged = self.acknowledged.saturating_add(other.acknowledged);
         self.lost_span = self.lost_span.max(other.lost_span);
+    }
+}
+
+/// Returns an `Unknown` result for the named probe.
+fn unknown_result(name: &str, detail: &str) -> ProbeResult {
+    ProbeResult {
+        name: name.to_owned(),
+        result: CheckOutcome::Unknown,
+        seen: detail.to_owned(),
+        data: None,
     }
 }

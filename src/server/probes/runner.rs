@@ -91,16 +91,6 @@ impl State {
     }
 }
 
-/// Returns an `Unknown` result for the named probe.
-pub(super) fn unknown_result(name: &str, detail: &str) -> ProbeResult {
-    ProbeResult {
-        name: name.to_owned(),
-        result: CheckOutcome::Unknown,
-        seen: detail.to_owned(),
-        data: None,
-    }
-}
-
 impl ProbeRunner {
     /// Spawns the background task. A safety probe has `safety`.
     pub(super) fn start(

@@ -41,7 +41,8 @@ class OnOneNode(CloudNativePG):
         return any(write.acknowledged for write in self.writes()[written:])
 
 
-def run_and_kill(stack: Stack, objects: list[Object], node: Node, kill: str = KILL) -> Object:
+def run_and_kill(stack: Stack, objects: list[Object], node: Node, kill: str = KILL, repair: str = "") -> Object:
+    """`repair` runs on the node once the open run has asked for it."""
     is_killed = False
 
     def meanwhile(run: Object) -> None:
@@ -50,6 +51,8 @@ def run_and_kill(stack: Stack, objects: list[Object], node: Node, kill: str = KI
             is_killed = True
             time.sleep(5)
             node.run("sh", "-c", kill)
+        if repair and run["status"]["phase"] == "Reverting" and "To repair it" in run["status"].get("message", ""):
+            node.run("sh", "-c", repair)
 
     status = stack.run(objects, meanwhile, duration=60)
     assert is_killed
@@ -104,13 +107,16 @@ def test_change_is_gone(key: str, database: OnOneNode, node: Node) -> None:
 
 
 def test_lost_volume_is_replaced_and_never_called_reverted(database: OnOneNode, node: Node) -> None:
-    claims = set(database.kubectl("get", "pvc", "--output=name").split())
+    def claims() -> set[str]:
+        return set(database.kubectl("get", "pvc", "--output=jsonpath={..metadata.uid}").split())
+
+    before = claims()
     kill = "kill -KILL $(grep -las '[/]tmp/injected' /proc/[0-9]*/cmdline | cut -d/ -f3)"
     status = run_and_kill(database, database.draft("C14"), node, kill)
     assert outcome(status) == "Aborted (InjectionFailed)", status["message"]
     assert not any("reverted" in entry["what"] for entry in status["timeline"])
     until("three members", database.is_whole, timeout=300, interval=3)
-    assert len(claims - set(database.kubectl("get", "pvc", "--output=name").split())) == 1
+    assert len(before - claims()) == 1
     assert database.lost_writes() == []
 
 
@@ -159,11 +165,14 @@ def test_ballast_of_galera_is_gone_and_a_stopped_kubelet_is_reported(with_worker
 
         is_stopped = "busybox ps -o stat,comm | grep -q '^T.*kubelet'"
         kill = f"until {is_stopped}; do sleep 1; done; kill -KILL $(busybox ps | awk '/[p]idof kubelet/ {{print $1}}')"
+        wake = "kill -CONT $(busybox pidof kubelet)"
         try:
-            status = run_and_kill(galera, galera.draft("P15"), node, kill)
-            node.run("sh", "-c", is_stopped)
+            # The pod of the Job cannot go before its kubelet wakes, so the run has to ask while it is open.
+            repair = f"if {is_stopped}; then touch /tmp/was-stopped; fi; {wake}"
+            status = run_and_kill(galera, galera.draft("P15"), node, kill, repair)
         finally:
-            node.run("sh", "-c", "kill -CONT $(busybox pidof kubelet)")
+            node.run("sh", "-c", wake)
+        assert node.path("/tmp/was-stopped").exists()
         assert outcome(status) == "Error (FaultMayRemain)", status["message"]
         assert "pkill -CONT kubelet" in status["message"]
 

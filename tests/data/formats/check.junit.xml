@@ -19,9 +19,8 @@
     for example ledger-0, ledger-1, ledger-2, ledger-3, ledger-4 and 1 more
 
   BudgetExceeded    policy production, limit respectBudgets: disrupting 6 pods exceeds the limit of 2 set by PodDisruptionBudget payments/ledger
-                    at spec.value: reduce the value to 20 or less
   MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 pods) exceeds the limit of 25%
-                    at spec.value: reduce the value to 20 or less
+                    for both, at spec.value: reduce the value to 20 or less
   MaxPodsExceeded   policy trial, limit maxPods (Warn): a blast radius of 6 pods exceeds the limit of 1
                     at spec.value: reduce the value to 10 or less
 

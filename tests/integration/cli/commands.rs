@@ -18,16 +18,16 @@ chart.yaml:25: PodChaos payments/kill-half is denied
 
   BudgetExceeded    policy production, limit respectBudgets: disrupting 6 pods exceeds the limit \
 of 2 set by PodDisruptionBudget payments/ledger
-                    at spec.value: reduce the value to 20 or less
   MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet payments/ledger \
 (6 of 10 pods) exceeds the limit of 25%
-                    at spec.value: reduce the value to 20 or less
+                    for both, at spec.value: reduce the value to 20 or less
 
   the request would be allowed with spec.value: \"20\"
   for an exception, `firebreak exempt chart.yaml --for 2h --reason TEXT` prints an Exemption
 
   warning: pods were inferred from manifests and assumed to be healthy
 
+`firebreak explain BudgetExceeded` says more about a reason.
 policies: production (from the manifests, valid)
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
 3 read: 1 denied, 0 allowed, 2 not judged

@@ -296,7 +296,16 @@ fn database_page_shows_missing_members_chaos_and_failures() {
     assert_in_order(&carts, &["Live chaos", "carts-kill-1"]);
     assert!(!carts.contains("nightly"), "{carts}");
     let ledger = console.text("database?name=percona/cluster1");
-    assert_in_order(&ledger, &["cluster1-pxc-2not ready ✕ Hit by live chaos", "nightly-1", "Stop"]);
+    assert_in_order(
+        &ledger,
+        &[
+            "cluster1-pxc-2not ready on ",
+            "✕ Hit by live chaos",
+            "Replication lag",
+            "nightly-1",
+            "Stop",
+        ],
+    );
     assert_eq!(ledger.matches("Hit by live chaos").count(), 1);
     let failed = console.text("database?name=cnpg-test/test-cluster");
     assert_in_order(&failed, &["Network ✕ Failed", "Not tested: Failover, Member loss"]);

@@ -26,7 +26,10 @@ fn each_class_of_name_is_explained() {
         ("cnpg", &["cloudnative-pg is an operator.", "isWALArchiver"]),
         ("image.tag", &["is a value of the Helm chart."]),
         ("FIREBREAK_LISTEN", &["listen is a setting of the server."]),
-        ("BlastRadiusPolicy.spec.limits", &["is a field.", "- `minHealthy` (integer)"]),
+        (
+            "BlastRadiusPolicy.spec.limits",
+            &["is a field.", "- `minHealthy` (number or percentage)"],
+        ),
         (
             "database.primary",
             &["BlastRadiusPolicy.spec.limits.database.primary is", "one of Never"],

@@ -93,7 +93,10 @@ fn repository() -> TempDir {
         ("old.yaml", "policies/staging.yaml"),
         ("new.yaml", "policies/strict.yaml"),
         ("scenarios.json", "manifests/examples/percona-eks/scenarios.json"),
-        ("policy-tests/page.md", "docs/guides/operations.md"),
+        ("policies/production.yaml", "docs/examples/guides/policies/production.yaml"),
+        ("policies/tests.yaml", "docs/examples/guides/policies/tests.yaml"),
+        ("chaos/kill-replica.yaml", "docs/examples/guides/chaos/kill-replica.yaml"),
+        ("chaos/kill-catalog-replica.yaml", "docs/examples/guides/chaos/kill-catalog-replica.yaml"),
     ] {
         dir.add(name, &source(origin).text);
     }

@@ -158,3 +158,23 @@ fn exemption_lifts_limits_by_name_and_unknown_names_get_warnings() {
     check("[prod]", "[minHealthy]");
     assert_eq!(dir.run(&["check", "p.yaml", "e.yaml", "--world", "world"]).err, "");
 }
+
+#[test]
+fn mistake_in_an_experiment_is_not_called_one_of_a_policy() {
+    let experiment = "{apiVersion: firebreak.dev/v1alpha1, kind: SanctionedExperiment, metadata: {name: failover}, spec: {probes: []}}";
+    let output = TempDir::with(&[("e.yaml", experiment)]).run(&["check", "e.yaml"]);
+    assert_output(&output, 1, &["did you mean `spec.safety.probes`?"]);
+    assert!(!output.out.contains("policy failover"), "{}", output.out);
+}
+
+#[test]
+fn namespace_of_a_policy_gets_a_warning() {
+    let check = |metadata: &str| {
+        let policy = format!(
+            "{{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {metadata}, spec: {{protects: {{}}, limits: {{minHealthy: 1}}}}}}"
+        );
+        TempDir::with(&[("p.yaml", &policy)]).run(&["check", "p.yaml", "-n", "shop"]).describe()
+    };
+    assert!(check("{name: p, namespace: shop}").contains("its namespace \"shop\" is ignored"));
+    assert!(!check("{name: p}").contains("is ignored"));
+}

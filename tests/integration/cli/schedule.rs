@@ -432,6 +432,7 @@ fn coverage_sorts_by_impact_and_explains_manual_scenarios() {
         lines[2..],
         [
             "",
+            "By component:",
             "     pxc                                       0 of 2 scenarios have an experiment, 0 would be allowed, 0 have passed",
             "",
             "0 of 2 scenarios have an experiment, 0 would be allowed, 0 have passed; 1 are marked as automated"

@@ -75,8 +75,8 @@ spec:
                     type: string
                   maxConfirmationAge:
                     description: >-
-                      Age at which a confirmation lapses. With this, one that a database was created
-                      with does not count.
+                      Age at which a confirmation lapses. If set, a confirmation in the database's
+                      first manifest is ignored.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
@@ -541,7 +541,7 @@ spec:
                     description: |-
                       Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
                       the API group, `Cluster.postgresql.cnpg.io`, or of these profiles or engines, such as
-                      `vault`. Use `StatefulSet` for databases that are recognized without an operator, and `*`
+                      `vault`. Without an edition, `postgresql` is the kind of Zalando's operator, and not the engine. Use `StatefulSet` for databases that are recognized without an operator, and `*`
                       for all databases. If unset, both databases and other workloads are protected.
                     items:
                       type: string

@@ -100,7 +100,9 @@ fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedI
     };
     let errors = verdict.violations.iter_mut();
     let name = &object.reference().name;
-    for error in errors.filter(|it| it.code() == ReasonCode::PolicyInvalid && it.policy == *name) {
+    // Only an error in a policy names its object.
+    let is_own = |policy: &str| policy == name || policy.is_empty();
+    for error in errors.filter(|it| it.code() == ReasonCode::PolicyInvalid && is_own(&it.policy)) {
         let file = escape_to_one_line(&source.file);
         let position = positions.locate(&error.field);
         error.message = format!("{file}:{position}: {}", error.message);

@@ -32,6 +32,7 @@ fn type_name(schema: &Value) -> String {
             format!("map of {}", type_name(&schema["additionalProperties"]))
         }
         Some(name) => name.to_owned(),
+        None if schema["x-kubernetes-int-or-string"] == true => "number or percentage".to_owned(),
         None => "any".to_owned(),
     }
 }

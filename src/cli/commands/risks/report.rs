@@ -212,12 +212,6 @@ impl<'i> RisksReport<'i> {
             }
         }
         for row in &mut rows {
-            for command in
-                ["firebreak init backup-defaults", "firebreak plan"].iter().filter(|_| is_manifest)
-            {
-                row.finding.fix =
-                    row.finding.fix.replace(command, &format!("{command} --world PATH"));
-            }
             for risk in &self.accepted_risks {
                 risk.apply(&mut row.finding, row.group, inventory, self.limits.now);
             }

@@ -10,6 +10,7 @@ use jiff::Timestamp;
 
 use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::api::experiment::recovery::BoundsStatus;
+use crate::api::experiment::status::RunPhase;
 use crate::base::calendar::format_age;
 use crate::base::object::escape_to_one_line;
 use crate::cli::commands::stop::progress::render_objects;
@@ -172,8 +173,10 @@ fn render_chaos(
     now: Timestamp,
     format: TableFormat,
 ) -> String {
-    let is_stopping =
-        |status: &FullStatus| status.emergency_stops.iter().any(|stop| stop.stopping > 0);
+    let is_stopping = |status: &FullStatus| {
+        status.emergency_stops.iter().any(|stop| stop.stopping > 0)
+            || status.runs.iter().any(|run| run.phase == RunPhase::Reverting)
+    };
     let current = (&report.chaos, &report.paused, &report.chaos_errors, is_stopping(report));
     if before
         .is_some_and(|it| (&it.chaos, &it.paused, &it.chaos_errors, is_stopping(it)) == current)
@@ -280,7 +283,7 @@ impl Screen {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::api::experiment::status::{RunOutcome, RunPhase};
+    use crate::api::experiment::status::RunOutcome;
     use crate::cli::commands::status::SecondsRange;
 
     fn now() -> Timestamp {

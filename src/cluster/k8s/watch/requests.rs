@@ -14,6 +14,7 @@ use tokio::time::timeout;
 use super::decode::{self, DecodeError, Status};
 use super::served::ServedKind;
 use crate::base::object::Object;
+use crate::cluster::k8s::dynamic::innermost_cause;
 use crate::cluster::k8s::request_timeout::{self, describe_timeout};
 
 /// Timeout for the response headers of a watch.
@@ -207,12 +208,7 @@ fn first_line(text: &str) -> String {
 }
 
 fn transport_error(error: &kube::Error) -> WatchError {
-    // The innermost cause says what happened. The outer ones only name the layers.
-    let mut cause: &dyn std::error::Error = error;
-    while let Some(inner) = cause.source() {
-        cause = inner;
-    }
-    WatchError::Transport(cause.to_string())
+    WatchError::Transport(innermost_cause(error))
 }
 
 /// Percent-encodes a query parameter value.

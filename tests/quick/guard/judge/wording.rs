@@ -65,5 +65,6 @@ fn few_workloads_are_all_listed() {
     let workload = |index| deployment(&format!("part{index}"), "example.com/web:1", false);
     let output = check(&(0..5).map(workload).collect::<Vec<_>>(), &[]);
     assert_output(&output, 1, &["it can hit 1 of 1 pods of Deployment shop/part4"]);
-    assert_eq!(output.out.matches("MinHealthyBreached").count(), 5, "{}", output.out);
+    assert_eq!(output.out.matches("  MinHealthyBreached").count(), 5, "{}", output.out);
+    assert_eq!(output.out.matches("change the target").count(), 1, "{}", output.out);
 }
