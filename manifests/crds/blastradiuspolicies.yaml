@@ -464,9 +464,7 @@ spec:
                         type: string
                       scope:
                         default: Either
-                        description: |-
-                          Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`. (The
-                          field is not called `on`, which YAML parses as `true`.)
+                        description: "Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`."
                         enum:
                         - Namespace
                         - Pod

@@ -99,10 +99,8 @@ fn with_kubectl_flags(command: Command) -> Command {
     let mut command = command.mut_subcommands(with_kubectl_flags);
     if TABLES.contains(&command.get_name()) {
         let flag = Arg::new(NO_HEADERS).long("no-headers").action(ArgAction::SetTrue);
-        let flag = flag.help("Leave out the header of the table, and the totals below it");
-        // Only with `--all` is its output a table.
-        let is_optional = command.get_name() == "risks";
-        command = command.arg(if is_optional { flag.requires("all") } else { flag });
+        command =
+            command.arg(flag.help("Leave out the header of the table, and the totals below it"));
     }
     if command.get_positionals().any(|arg| arg.get_id() == "paths") {
         let flag = Arg::new(FILENAME).short('f').long("filename").value_name("PATH");

@@ -72,6 +72,12 @@ pub(crate) fn as_assessed(mut inventory: Inventory) -> Inventory {
     inventory
 }
 
+/// Whether a database has no members on purpose. It then has only its backups and volumes to lose.
+pub(crate) fn is_shut_down(group: &Group) -> bool {
+    let is_stopped = |database: &Database| group.size == 0 || database.paused;
+    group.members.is_empty() && group.database.as_deref().is_some_and(is_stopped)
+}
+
 /// Returns the findings of all databases, worst first and the accepted ones last. `runs` are the
 /// runs on record, newest first, or the reason why they are unknown.
 pub(crate) fn assess(
@@ -108,8 +114,7 @@ pub(crate) fn assess_each(
         if let Some(subject) = Subject::of(id, inventory) {
             backups::check(&subject, limits, &mut findings);
             backups::check_archive(&subject, &archives, &mut findings);
-            // A database that is shut down on purpose has only its backups to lose.
-            if !group.members.is_empty() || group.size > 0 && !subject.database.paused {
+            if !is_shut_down(group) {
                 let budgets = budgets.get(&id).map_or(&[][..], Vec::as_slice);
                 placement::check(&subject, copies, &mut findings);
                 budgets::check(&subject, budgets, &mut findings);

@@ -59,6 +59,10 @@ use repository::{RepositoryArgs, RepositoryObjects};
 
 pub use crate::compat::cli_paths::cli_inputs::*;
 
+/// Follows the name of an object on which the limits that need pods were not evaluated.
+pub(crate) const LACKS_PODS: &str = "could not be judged in full, because the files do not define its pods; \
+    name their manifests too, or specify --world or --context";
+
 /// The built-in policies, used when no others are given.
 pub const DEFAULT_POLICIES: &str = crate::guard::policy::BUILT_IN_POLICIES;
 

@@ -112,7 +112,7 @@ pub(super) fn is_same(one: &Object, other: &Object) -> bool {
     one.value()["spec"] == other.value()["spec"]
 }
 
-pub(super) fn as_enforced(policy: &Object) -> anyhow::Result<Object> {
+pub(crate) fn as_enforced(policy: &Object) -> anyhow::Result<Object> {
     let mut value = policy.value().clone();
     value["spec"]["enforcement"] = "Deny".into();
     Ok(Object::new(value)?)

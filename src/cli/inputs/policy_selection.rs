@@ -36,7 +36,7 @@ pub(crate) struct PolicySelection {
     pub(crate) adds_up: bool,
     backup_defaults: Vec<Object>,
     /// The names of the built-in policies that apply although a policy of their name tries to relax them.
-    unrelaxed: Vec<String>,
+    pub(crate) unrelaxed: Vec<String>,
 }
 
 impl PolicySelection {

@@ -35,6 +35,7 @@ pub(crate) use declared::{declared_engine, declared_harms, is_release};
 pub(crate) use harm::Harm;
 pub(crate) use restart::RESTARTED_AT;
 pub(crate) use verdict::{Author, Case};
+pub(crate) use version::CONFIRM_VERSION;
 
 /// Returns the ways in which a request leaves databases worse off.
 pub(crate) fn harms(request: &Request, inventory: &Inventory) -> Vec<Harm> {

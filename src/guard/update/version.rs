@@ -8,7 +8,7 @@ use crate::guard::policy::ReasonCode;
 use crate::model::inventory::EngineFacts;
 
 /// Annotation with the major version to which a database's data is being moved on purpose.
-pub(super) const CONFIRM_VERSION: &str = "firebreak.dev/confirm-version";
+pub(crate) const CONFIRM_VERSION: &str = "firebreak.dev/confirm-version";
 /// Its value for a version that is left open on purpose.
 const UNPINNED: &str = "any";
 

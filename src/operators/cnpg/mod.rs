@@ -129,7 +129,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         size: Some("spec.instances"),
         spread: SpreadSetting::AntiAffinityType,
         budget: BudgetSetting::Flag("spec.enablePDB"),
-        backups: "first install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over; then run `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET`, and follow the steps that it prints; then run `firebreak plan --backup`, and apply what it prints, which restarts every member",
+        backups: "first install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over; then run `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET`, and follow the steps that it prints; then run `firebreak plan --backup --context`, and apply what it prints, which restarts every member",
         synchronous: "`spec.postgresql.synchronous`",
         switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
         is_switchover_command: true,

@@ -24,6 +24,16 @@ fn each_class_of_name_is_explained() {
         ("firebreak.dev/backs-up", &["is an annotation", "On: CronJob"]),
         ("firebreak.dev/accept-risk.NoBudget", &["firebreak.dev/accept-risk.REASON is"]),
         ("cnpg", &["cloudnative-pg is an operator.", "isWALArchiver"]),
+        ("baseline", &["baseline is a built-in policy.", "--show-policies --edition 2027"]),
+        ("postgresql", &["postgresql is a database engine.", "zalando is an operator."]),
+        ("PodChaos", &["API group `chaos-mesh.org`"]),
+        ("relaxedBecause", &["is a key of the project file", "must differ"]),
+        (
+            "edition",
+            &["is a key of the project file", "BlastRadiusPolicy.spec.edition is a field."],
+        ),
+        ("Audit", &["Audit is a value of a field.", "`BlastRadiusPolicy.spec.enforcement`: "]),
+        ("WithHealthyStandby", &["`BlastRadiusPolicy.spec.limits.database.primary`: "]),
         ("image.tag", &["is a value of the Helm chart."]),
         ("FIREBREAK_LISTEN", &["listen is a setting of the server."]),
         (

@@ -86,3 +86,17 @@ fn missing_kubeconfig_is_named_once_with_the_demo() {
     assert_output(&output, 2, &["no/such/file does not exist", "`firebreak demo`"]);
     assert!(!output.err.contains("os error"), "{}", output.err);
 }
+
+#[test]
+fn risks_without_headers_lists_every_finding() {
+    assert_eq!(
+        in_shop("risks --no-headers").describe(),
+        in_shop("risks --all --no-headers").describe()
+    );
+}
+
+#[test]
+fn bucket_is_a_name_and_no_url() {
+    let output = in_shop("init backup-defaults catalog/catalog-db --bucket s3://backups");
+    assert_output(&output, 2, &["the bucket's name alone"]);
+}

@@ -14,8 +14,9 @@ use crate::cli::commands::review::weakening::with_reason;
 use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::deletion::confirmation::CONFIRM;
+use crate::guard::policy::accepted_risks::AcceptedRisk;
 use crate::guard::policy::{ReasonCode, Violation};
-use crate::guard::update::CONFIRM_UPDATE;
+use crate::guard::update::{CONFIRM_UPDATE, CONFIRM_VERSION};
 use crate::model::inventory::ACCEPT_RISK;
 
 fn exemptions(clusters: &[ClusterVerdicts]) -> impl Iterator<Item = &Manifest> {
@@ -89,14 +90,15 @@ impl Gate<'_> {
         found
     }
 
-    /// Returns a warning for each deletion and update that the change confirms, and for each risk that it accepts.
+    /// Returns a warning for each deletion, update and version that the change confirms, and for each risk that it accepts.
     pub(super) fn new_permissions(&self, head: &[Placed]) -> BTreeSet<String> {
         fn permissions(placed: &Placed) -> impl Iterator<Item = (&Object, &str, &str)> {
             let annotations =
                 placed.object.value()["metadata"]["annotations"].as_object().into_iter().flatten();
             annotations
                 .filter(|(key, _)| {
-                    *key == CONFIRM || *key == CONFIRM_UPDATE || key.starts_with(ACCEPT_RISK)
+                    [CONFIRM, CONFIRM_UPDATE, CONFIRM_VERSION].contains(&key.as_str())
+                        || key.starts_with(ACCEPT_RISK)
                 })
                 .filter_map(|(key, value)| Some((&placed.object, key.as_str(), value.as_str()?)))
         }
@@ -110,7 +112,11 @@ impl Gate<'_> {
                 continue;
             }
             warnings.push(match key.strip_prefix(ACCEPT_RISK) {
-                Some(risk) => format!("the change accepts the risk {risk} of {object}: {value}"),
+                Some(risk) => match AcceptedRisk::from_annotation(risk, value, None) {
+                    Ok(_) => format!("the change accepts the risk {risk} of {object}: {value}"),
+                    Err(problem) => format!("{key} on {object} accepts nothing: {problem}"),
+                },
+                None if key == CONFIRM_VERSION => format!("the change confirms that {object} may move to version {value}"),
                 None if key == CONFIRM_UPDATE => format!("the change confirms harmful updates of {object}, until {value}"),
                 None => format!("the change confirms on {object} that the data of {value} may be lost, so a later change can delete it"),
             });

@@ -7,12 +7,14 @@ use super::gate::{Gate, identities};
 use super::removals::finding;
 use super::verdicts::{ClusterVerdicts, LocatedVerdict};
 use super::{redirected, weakened_installation, weakened_world};
+use crate::api::policy::{GROUP, POLICY};
 use crate::cli::commands::review::weakening::{
     self, ENDED_BY_FIRST_POLICY, Located, WeakenedPolicy, located, with_reason,
 };
 use crate::cli::inputs::location::SourceLocation;
+use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::policies::PolicyOverride;
-use crate::cli::inputs::policy_candidates::PolicySource;
+use crate::cli::inputs::policy_candidates::{PolicySource, as_enforced};
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::guard::policy::Enforcement;
 
@@ -25,6 +27,32 @@ fn applied<'c>(cluster: &'c ClusterVerdicts, elsewhere: &SourceLocation) -> Vec<
         (object, manifest.map_or_else(|| elsewhere.clone(), SourceLocation::from))
     };
     cluster.selection.applied().map(|candidate| locate(&candidate.object)).collect()
+}
+
+/// Compares the drafts of the built-in policies as if they were enforced. Otherwise one could be relaxed in Audit
+/// mode and then enforced, and the cluster would allow more than the gate without anyone giving a reason.
+fn of_drafts(
+    before: &ClusterVerdicts,
+    after: &ClusterVerdicts,
+) -> anyhow::Result<Vec<WeakenedPolicy>> {
+    let enforced = |cluster: &ClusterVerdicts| -> anyhow::Result<Vec<Manifest>> {
+        let mut drafts = Vec::new();
+        for manifest in cluster.written.manifests() {
+            let object = &manifest.object;
+            if object.is(GROUP, POLICY)
+                && after.selection.unrelaxed.contains(&object.reference().name)
+            {
+                drafts.push(Manifest { object: as_enforced(object)?, ..manifest.clone() });
+            }
+        }
+        Ok(drafts)
+    };
+    let new = enforced(after)?;
+    if new.is_empty() {
+        // The laxer policy is in the snapshot, which is compared apart.
+        return Ok(Vec::new());
+    }
+    Ok(weakening::find(&located(&enforced(before)?), &located(&new)))
 }
 
 impl Gate<'_> {
@@ -77,11 +105,8 @@ impl Gate<'_> {
         let mut policies: Vec<_> =
             policies.into_iter().map(|policy| (policy, self.enforcement())).collect();
         for (before, after) in &pairs {
-            policies.extend(
-                self.of_applied(before, after)
-                    .into_iter()
-                    .map(|policy| (policy, self.enforcement_of_edition())),
-            );
+            let found = self.of_applied(before, after).into_iter().chain(of_drafts(before, after)?);
+            policies.extend(found.map(|policy| (policy, self.enforcement_of_edition())));
         }
         let mut names = BTreeSet::new();
         policies

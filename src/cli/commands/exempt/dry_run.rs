@@ -82,6 +82,7 @@ fn scope(object: &Object) -> Option<Denial> {
         targets: BTreeSet::new(),
         actions: experiment.faults.iter().map(|fault| fault.action.name()).collect(),
         experiment: Some(experiment),
+        lacks_pods: false,
         user: String::new(),
     })
 }

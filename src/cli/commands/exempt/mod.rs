@@ -29,7 +29,7 @@ use crate::cli::inputs::policy_search::unread_policies;
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::project::{HasInputs, Inputs, Project};
 use crate::cli::inputs::repository::RepositoryArgs;
-use crate::cli::inputs::{InputArgs, LoadedInputs, SubmitterArgs};
+use crate::cli::inputs::{InputArgs, LACKS_PODS, LoadedInputs, SubmitterArgs};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::UniqueNames;
@@ -42,6 +42,8 @@ use text::Terms;
 
 /// Maximum length of the name of an Exemption that is generated.
 const MAX_NAME_LEN: usize = 63;
+/// What printed commands, manuals and people in a hurry have in place of a reason. Case is ignored.
+const PLACEHOLDERS: [&str; 6] = ["text", "reason", "...", "todo", "tbd", "xxx"];
 
 /// Arguments of `exempt`.
 #[derive(Debug, Clone, Args)]
@@ -111,6 +113,8 @@ struct Denial {
     experiment: Option<Experiment>,
     /// Name of the user who submits the object; empty if unknown.
     user: String,
+    /// Whether limits were not evaluated, because the files do not define the pods of the object.
+    lacks_pods: bool,
 }
 
 /// A violation, as far as an Exemption names it.
@@ -141,6 +145,12 @@ impl ExemptArgs {
 
     /// Prints an Exemption for each denied object, after judging the object again with it.
     fn draft(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+        if let Err(placeholder) = self.reject_placeholder() {
+            if self.edition.defaults().is_strict {
+                return Err(placeholder);
+            }
+            print_diagnostic(&format!("warning: {placeholder}"));
+        }
         let overrides =
             PolicyOverride::read_with_added(&self.policy, &self.add_policy, self.edition)?
                 .expecting_sync(true);
@@ -176,7 +186,7 @@ impl ExemptArgs {
                 cluster.declared.iter().map(|declared| (policies.clone(), loaded, declared)),
             );
         }
-        let refused = self.write_drafts(&worlds, out)?;
+        let outcome = self.write_drafts(&worlds, out)?;
         if self.edition.defaults().baseline.is_some()
             && let Some(warning) = unread_policies(&self.project_settings, &self.paths)
         {
@@ -187,15 +197,16 @@ impl ExemptArgs {
                 "warning: no cluster was given, so the cluster may deny more: specify --world or --context",
             );
         }
-        Ok(Outcome::from_counts(refused, 0))
+        Ok(outcome)
     }
 
-    /// Returns the number of objects that no Exemption can admit.
+    /// The outcome counts the objects that no Exemption can admit, and those that could not be judged.
     fn write_drafts(
         &self,
         worlds: &[(PolicySet, &LoadedInputs, &Inventory)],
         out: &mut dyn Write,
-    ) -> anyhow::Result<usize> {
+    ) -> anyhow::Result<Outcome> {
+        let mut unjudged = BTreeSet::new();
         let mut seen = BTreeSet::new();
         let mut names = UniqueNames::default();
         let mut denied = 0;
@@ -206,6 +217,9 @@ impl ExemptArgs {
         {
             let context = Context::preview(inventory, policies);
             let denial = judge(context, &subject.request, loaded.now);
+            if denial.as_ref().is_ok_and(|it| it.lacks_pods) {
+                unjudged.insert(format!("{}{}", subject.source.prefix(), subject.request.target));
+            }
             if denial.as_ref().is_ok_and(|it| it.violations.is_empty()) {
                 continue;
             }
@@ -235,10 +249,25 @@ impl ExemptArgs {
             let remaining = remaining.join("\n  ");
             print_diagnostic(&format!("{prefix}no Exemption can admit {object}:\n  {remaining}"));
         }
-        if denied == 0 {
+        for object in &unjudged {
+            print_diagnostic(&format!("{object} {LACKS_PODS}"));
+        }
+        if denied == 0 && unjudged.is_empty() {
             print_diagnostic("no object is denied, so no Exemption is needed");
         }
-        Ok(refused)
+        let failures = if self.edition.defaults().fails_on_unjudged { unjudged.len() } else { 0 };
+        Ok(Outcome::from_counts(refused, failures))
+    }
+
+    fn reject_placeholder(&self) -> anyhow::Result<()> {
+        let reason = self.reason.as_deref().unwrap_or_default().trim();
+        let bare = reason.trim_matches(['<', '>']);
+        if PLACEHOLDERS.iter().any(|placeholder| bare.eq_ignore_ascii_case(placeholder)) {
+            bail!(
+                "--reason {reason} is a placeholder; say why, as in --reason 'the disk of worker-2 is failing'"
+            );
+        }
+        Ok(())
     }
 
     fn terms(&self) -> Terms<'_> {
@@ -284,6 +313,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
         let object = &request.target;
         print_diagnostic(&format!("warning: the runs of {object} may be denied for more: {cause}"));
     }
+    let lacks_pods = ruling.lacks_pods();
     let verdict = ruling.verdict;
     let violations: Vec<Violation> = verdict.enforced(Enforcement::Deny).cloned().collect();
     let targets = violations
@@ -307,6 +337,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
             names: vec![name.clone(), format!("{name}-*")],
             experiment: None,
             user: String::new(),
+            lacks_pods,
         }
     } else {
         let experiment = verdict.assessment.map(|it| it.experiment);
@@ -323,6 +354,7 @@ fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Deni
             object,
             experiment,
             user: request.user.name.clone(),
+            lacks_pods,
         }
     };
     let name = &denial.object.name;

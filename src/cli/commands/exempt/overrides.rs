@@ -33,8 +33,6 @@ use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted
 const CLOCK_SKEW: Duration = Duration::from_mins(5);
 /// Longest pause of a replica's cache, after which it has the override.
 const CACHE_DELAY: Duration = Duration::from_secs(2);
-/// What printed commands, manuals and people in a hurry have in place of a reason. Case is ignored.
-const PLACEHOLDERS: [&str; 6] = ["text", "reason", "...", "todo", "tbd", "xxx"];
 /// Number of databases that are named before an override is created.
 const MAX_LISTED: usize = 10;
 
@@ -112,13 +110,7 @@ impl ExemptArgs {
             "--override needs --database, --namespace or --all"
         );
         ensure!(self.validity <= Some(MAX_VALIDITY), "an override lasts at most 1d");
-        let reason = self.reason.as_deref().unwrap_or_default().trim();
-        ensure!(
-            !PLACEHOLDERS.iter().any(|placeholder| reason
-                .trim_matches(['<', '>'])
-                .eq_ignore_ascii_case(placeholder)),
-            "--reason {reason} is a placeholder; say why, as in --reason 'the disk of worker-2 is failing'"
-        );
+        self.reject_placeholder()?;
         let live = &self.inputs.meant.live;
         live.try_with_client(async |client| {
 ensure!(!Box::pin(are_lifted(&client)).await,

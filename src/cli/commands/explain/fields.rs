@@ -12,6 +12,10 @@ use crate::guard::policy::{did_you_mean, nearest};
 
 const KINDS: Topic = Topic { plural: "kinds", noun: "a kind" };
 const FIELDS: Topic = Topic { plural: "fields", noun: "a field" };
+const FIELD_VALUES: Topic = Topic { plural: "field-values", noun: "a value of a field" };
+
+/// Number of fields that are explained for one name.
+const MAX_FOUND: usize = 4;
 
 /// Returns the fields of an object, or of the objects in a list or a map.
 fn children(schema: &Value) -> Option<&Map<String, Value>> {
@@ -86,10 +90,42 @@ fn all_fields() -> Vec<(String, &'static Value)> {
     all.split_off(kinds)
 }
 
-/// Returns the last part of the path of every field.
+/// Returns the fields that pass a test, beginning with those of the kinds that users write.
+fn fields_where(is_wanted: impl Fn(&str, &Value) -> bool) -> Vec<(String, &'static Value)> {
+    let mut found = all_fields();
+    // A run holds a copy of its experiment's spec.
+    found.retain(|(path, schema)| !path.contains(".frozen.") && is_wanted(path, schema));
+    found.sort_by_key(|(path, _)| schemas().iter().position(|(kind, _)| path.starts_with(kind)));
+    found
+}
+
+/// Returns the names among which a field, or an item of it, must choose.
+fn choices(schema: &Value) -> impl Iterator<Item = &str> {
+    let values = schema.get("items").unwrap_or(schema)["enum"].as_array();
+    values.into_iter().flatten().filter_map(Value::as_str)
+}
+
+/// Returns the last part of the path of every field, and every name that a field can have as its value.
 pub(super) fn names() -> BTreeSet<String> {
-    let fields = all_fields();
-    fields.iter().filter_map(|(path, _)| Some(path.rsplit_once('.')?.1.to_owned())).collect()
+    let mut names = BTreeSet::new();
+    for (path, schema) in all_fields() {
+        names.extend(path.rsplit('.').next().map(str::to_owned));
+        names.extend(choices(schema).map(str::to_owned));
+    }
+    names
+}
+
+/// Explains a value such as `WithHealthyStandby`, by the fields that can have it.
+pub(super) fn value(name: &str) -> Option<Entry> {
+    let found = fields_where(|_, schema| choices(schema).any(|choice| choice == name));
+    let (first_path, first_schema) = found.first()?;
+    let mut paragraphs = Vec::new();
+    for (path, schema) in found.iter().take(MAX_FOUND) {
+        paragraphs
+            .push(format!("`{path}`: {}", schema["description"].as_str().unwrap_or_default()));
+    }
+    let page = entry(first_path, first_schema).page;
+    Some(Entry::new(name, FIELD_VALUES, paragraphs.join("\n\n"), &page))
 }
 
 /// Returns the fields with this path. Messages name a field by the end of its path, as in `limit database.primary`.
@@ -97,7 +133,6 @@ pub(super) fn names() -> BTreeSet<String> {
 /// # Errors
 /// Fails if the path starts with a kind that has no such field.
 pub(super) fn find(name: &str) -> anyhow::Result<Vec<Entry>> {
-    const MAX_FOUND: usize = 4;
     // Messages have the index of an item in brackets.
     let parts: Vec<&str> = name.split('.').filter_map(|part| part.split('[').next()).collect();
     let is_kind = |kind: &str| parts.first().is_some_and(|first| first.eq_ignore_ascii_case(kind));
@@ -105,11 +140,7 @@ pub(super) fn find(name: &str) -> anyhow::Result<Vec<Entry>> {
         return Ok(vec![descend(kind, schema, &parts[1..])?]);
     }
     let ending = format!(".{}", parts.join(".").trim_start_matches('.'));
-    let mut found = all_fields();
-    // A run holds a copy of its experiment's spec.
-    found.retain(|(path, _)| path.ends_with(&ending) && !path.contains(".frozen."));
-    // The kinds that users write come first.
-    found.sort_by_key(|(path, _)| schemas().iter().position(|(kind, _)| path.starts_with(kind)));
+    let found = fields_where(|path, _| path.ends_with(&ending));
     if found.len() > MAX_FOUND {
         let paths: Vec<&str> = found.iter().map(|(path, _)| path.as_str()).collect();
         bail!(

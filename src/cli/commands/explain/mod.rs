@@ -4,6 +4,7 @@
 //! So the command and the reference cannot disagree.
 
 mod pages;
+mod built_in;
 mod fields;
 mod text;
 
@@ -59,6 +60,10 @@ fn serialize_topic<S: serde::Serializer>(topic: &Topic, serializer: S) -> Result
 }
 
 impl Entry {
+    fn new(name: &str, topic: Topic, text: String, page: &str) -> Self {
+        Self { name: name.to_owned(), aliases: Vec::new(), topic, text, page: page.to_owned() }
+    }
+
     fn names(&self) -> impl Iterator<Item = &str> {
         [&self.name].into_iter().chain(&self.aliases).map(String::as_str)
     }
@@ -76,6 +81,7 @@ impl Entry {
 impl ExplainArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let mut all = pages::entries();
+        all.extend(built_in::entries()?);
         all.extend(fields::kinds());
         let Some(name) = self.name.as_deref().map(str::trim) else {
             self.write_topics(&all, out)?;
@@ -127,8 +133,16 @@ impl ExplainArgs {
 fn find(name: &str, all: Vec<Entry>) -> anyhow::Result<Vec<Entry>> {
     let (mut found, others): (Vec<Entry>, Vec<Entry>) =
         all.into_iter().partition(|entry| entry.explains(name));
+    // `postgresql` is Zalando's kind too, but is mostly printed as an engine.
+    found.sort_by_key(|entry| entry.name != name);
+    if found.iter().all(|entry| entry.names().all(|own| own != name)) {
+        found.splice(0..0, fields::value(name));
+    }
     if found.is_empty() {
         found = fields::find(name)?;
+    } else if found.iter().all(|entry| entry.topic == pages::PROJECT_KEYS) {
+        // Too many fields of that name are no reason to hide the key.
+        found.extend(fields::find(name).unwrap_or_default());
     }
     if !found.is_empty() {
         return Ok(found);

@@ -11,6 +11,8 @@ const REASONS: Topic = Topic { plural: "reasons", noun: "the reason of a denial"
 const RESULTS: Topic = Topic { plural: "results", noun: "a result in a report for CI" };
 const ALERTS: Topic = Topic { plural: "alerts", noun: "an alert" };
 const METRICS: Topic = Topic { plural: "metrics", noun: "a metric" };
+pub(super) const PROJECT_KEYS: Topic =
+    Topic { plural: "project-keys", noun: "a key of the project file, .firebreak.yaml" };
 
 /// Start of the line with which a section lists its other names.
 const ALIASES: &str = "Also: ";
@@ -34,7 +36,7 @@ macro_rules! page {
     };
 }
 
-const PAGES: [Page; 8] = [
+const PAGES: [Page; 9] = [
     page!("denial-reasons.md", sections, REASONS),
     page!("findings.md", rows, Topic { plural: "findings", noun: "a finding of `risks`" }),
     page!(
@@ -51,6 +53,7 @@ const PAGES: [Page; 8] = [
     page!("metrics.md", rows, METRICS),
     page!("chart-values.md", rows, Topic { plural: "values", noun: "a value of the Helm chart" }),
     page!("configuration.md", rows, Topic { plural: "settings", noun: "a setting of the server" }),
+    page!("project-file.md", rows, PROJECT_KEYS),
 ];
 
 /// Returns the entries of all pages.

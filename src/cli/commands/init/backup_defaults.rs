@@ -4,7 +4,6 @@ use std::io::Write;
 
 use anyhow::{anyhow, bail};
 use clap::Args;
-use clap::builder::NonEmptyStringValueParser;
 
 use super::backup_lookup::DraftLookup;
 use super::database::{DatabaseArgs, parse, write_with_steps};
@@ -24,7 +23,7 @@ pub(super) struct BackupDefaultsArgs {
     #[command(flatten)]
     pub(super) database: DatabaseArgs,
     /// Name of the S3 bucket
-    #[arg(long, value_parser = NonEmptyStringValueParser::new())]
+    #[arg(long, value_parser = parse_bucket)]
     bucket: String,
     /// URL of an S3-compatible server. Defaults to Amazon S3
     #[arg(long, value_name = "URL")]
@@ -35,6 +34,13 @@ pub(super) struct BackupDefaultsArgs {
     /// Name of the Secret with the bucket's credentials, in the database's namespace
     #[arg(long, value_name = "NAME", default_value = "backup-credentials")]
     secret: String,
+}
+
+fn parse_bucket(text: &str) -> Result<String, &'static str> {
+    if text.is_empty() || text.contains("://") {
+        return Err("expected the bucket's name alone, such as `backups` for s3://backups");
+    }
+    Ok(text.to_owned())
 }
 
 impl BackupDefaultsArgs {

@@ -11,7 +11,8 @@ use super::version::PolicyVersion;
 use crate::admit::{Context, admit};
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::Object;
-use crate::cli::inputs::location::SourceLocation;
+use crate::cli::inputs::LACKS_PODS;
+use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::Manifest;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, Violation, WindowTime};
@@ -98,6 +99,22 @@ pub(super) fn judge_versions(
         pairs.min_by_key(|pair| (pair.change() != VerdictChange::Allowed, pair.change()))
     });
     pairs.collect()
+}
+
+/// Reports each object whose pods the files do not define. Limits on pods cannot change its verdict.
+pub(super) fn without_pods(objects: &ReviewInputs, policies: &PolicySet) -> Vec<InputFailure> {
+    if !objects.inventory.is_from_manifests() {
+        return Vec::new();
+    }
+    let context = Context::preview(&objects.inventory, policies);
+    let mut found = Vec::new();
+    for subject in &objects.subjects {
+        if admit(context, &subject.request, objects.now).lacks_pods() {
+            let message = format!("{} {LACKS_PODS}", subject.request.target);
+            found.push(InputFailure::at(subject.source.clone(), message));
+        }
+    }
+    found
 }
 
 impl VerdictPair {

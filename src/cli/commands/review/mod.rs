@@ -132,13 +132,32 @@ impl ReviewArgs {
             fails_on_weakening,
             judges_windows: file_time.is_none(),
         };
+        let unjudged: Vec<_> = clusters
+            .iter()
+            .flat_map(|objects| compare::without_pods(objects, &after.set))
+            .collect();
         let (mut report, uncounted) = review_clusters(&before, &after, clusters, terms);
         if report.summary.compared == 0 && report.failures.is_empty() {
             let source = SourceLocation::without_line(&self.to);
             report.failures.push(InputFailure::at(source, NOTHING_COMPARED));
         }
-        self.write(&report, &after, &self.warnings(&uncounted, &report), out)?;
-        Ok(self.outcome(&report))
+        self.conclude(&report, &after, &uncounted, &unjudged, out)
+    }
+
+    /// Writes the report. `unjudged` describes the objects whose pods are unknown.
+    fn conclude(
+        &self,
+        report: &ReviewReport,
+        after: &PolicyVersion,
+        uncounted: &[&WeakenedPolicy],
+        unjudged: &[InputFailure],
+        out: &mut dyn Write,
+    ) -> anyhow::Result<Outcome> {
+        let mut warnings = self.warnings(uncounted, report);
+        warnings.extend(unjudged.iter().map(|object| format!("warning: {object}")));
+        self.write(report, after, &warnings, out)?;
+        let failures = if self.edition.defaults().fails_on_unjudged { unjudged.len() } else { 0 };
+        Ok(self.outcome(report, failures))
     }
 
     fn write(
@@ -291,12 +310,15 @@ impl ReviewArgs {
         Ok(text.map(|text| Project::of_revision(file, &text).policies).unwrap_or_default())
     }
 
-    fn outcome(&self, report: &ReviewReport) -> Outcome {
+    fn outcome(&self, report: &ReviewReport, unjudged: usize) -> Outcome {
         let denied = report.summary.denied;
         let allowed = report.summary.allowed;
         let change = [(ChangeKind::Denied, denied), (ChangeKind::Allowed, allowed)];
         let failing = change.iter().filter(|(change, _)| self.fail_on.fails_on(*change));
-        Outcome::from_counts(failing.map(|(_, count)| count).sum(), report.failures.len())
+        Outcome::from_counts(
+            failing.map(|(_, count)| count).sum(),
+            report.failures.len() + unjudged,
+        )
     }
 }
 

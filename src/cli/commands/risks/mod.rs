@@ -32,6 +32,7 @@ use crate::cli::inputs::selector::SelectorArgs;
 use crate::cli::report::formats::CiFormat;
 use crate::cli::report::templates;
 use crate::cli::terminal::Outcome;
+use crate::cli::terminal::columns::has_headers;
 use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
@@ -302,7 +303,8 @@ impl RisksArgs {
             RisksFormat::Text | RisksFormat::Wide if self.explain || self.database.is_some() => {
                 write_sanitized(out, |out| report.write_explained(out))?;
             }
-            RisksFormat::Text if self.all => {
+            // The overview is no table, so it has no header to leave out.
+            RisksFormat::Text if self.all || !has_headers() => {
                 write_sanitized(out, |out| report.write_columns(out, TableFormat::Text))?;
             }
             RisksFormat::Text => write_sanitized(out, |out| report.write_overview(out))?,

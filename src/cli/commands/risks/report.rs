@@ -23,7 +23,8 @@ use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::stored_runs::RUN_KIND;
 use crate::model::inventory::{Declared, Group, GroupId, Inventory};
 use crate::risk::{
-    AcceptedRisk, Copies, Finding, Level, Limits, Severity, assess, assess_declared, linked_copies,
+    AcceptedRisk, Copies, Finding, Level, Limits, Severity, assess, assess_declared, is_shut_down,
+    linked_copies,
 };
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
@@ -60,7 +61,7 @@ pub(crate) struct RisksReport<'i> {
     /// What no input of this kind can show. Unlike a gap, it fails no gate.
     #[serde(skip_serializing_if = "Option::is_none")]
     not_shown: Option<&'static str>,
-    /// What was left out of a repository.
+    /// What was left out.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) remarks: Vec<String>,
     databases: Vec<Listed<'i>>,
@@ -198,6 +199,13 @@ impl<'i> RisksReport<'i> {
                 engine.or(inventory.engine_without_volume(*id)).filter(|_| !group.is_scratch)
             {
                 self.list(cluster, group, engine, *source);
+            }
+            if is_shut_down(group) {
+                let remark =
+                    format!("{group} is shut down, so only its backups and volumes were assessed.");
+                if !self.remarks.contains(&remark) {
+                    self.remarks.push(remark);
+                }
             }
         }
         for finding in assess(inventory, runs, copies, self.limits) {

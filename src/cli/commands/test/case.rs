@@ -12,6 +12,7 @@ use super::fixture::Fixture;
 use crate::admit::{Context, admit};
 use crate::base::request::Request;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::guard::judge::Decision;
 
 pub use crate::compat::cli_paths::cli_test_case::*;
 
@@ -110,6 +111,24 @@ impl TestFile {
 }
 
 impl PolicyTest {
+    /// Whether chaos is allowed in a world without any pod, which says nothing about the limits on pods.
+    pub(super) fn allows_for_lack_of_world(&self) -> bool {
+        let inventory = self.scene.world.inventory();
+        if inventory.pods().len() > 0 {
+            return false;
+        }
+        let Ok(policies) = self.scene.rules.compiled() else {
+            return false;
+        };
+        self.asked.iter().any(|asked| {
+            let verdict =
+                admit(Context::preview(inventory, policies), &asked.request, asked.now).verdict;
+            let mut faults =
+                verdict.assessment.iter().flat_map(|assessed| &assessed.experiment.faults);
+            verdict.decision != Decision::Deny && faults.any(|fault| fault.pod_target().is_some())
+        })
+    }
+
     /// Judges each request and records coverage.
     ///
     /// # Errors

@@ -25,7 +25,7 @@ use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::report::VERSION;
 use crate::cli::report::formats::{CiFormat, ReportFormat};
-use crate::cli::terminal::sanitize::write_sanitized;
+use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cli::terminal::{Format, Outcome};
 use case::{ParsedTests, PolicyTest, TestFile};
 use coverage::{Coverage, CoverageReport};
@@ -215,6 +215,12 @@ impl Session<'_> {
                 return None;
             }
         };
+        if test.allows_for_lack_of_world() {
+            print_diagnostic(&format!(
+                "warning: {}: the test has no pods, so its chaos hits nothing; specify --world, or give the test a `world`",
+                test_file.source(test.line)
+            ));
+        }
         let difference = compare(&test.expected, &verdicts);
         let passed = difference.iter().all(|DiffLine { sign, .. }| *sign == ' ');
         let edit = (!passed && self.args.update)

@@ -99,7 +99,11 @@ impl AcceptedRisk {
         })
     }
 
-    fn from_annotation(name: &str, value: &str, selector: Option<&str>) -> Result<Self, String> {
+    pub(crate) fn from_annotation(
+        name: &str,
+        value: &str,
+        selector: Option<&str>,
+    ) -> Result<Self, String> {
         let finding = parse_reason(name)?;
         let (expiry, reason) = value
             .trim()

@@ -28,6 +28,8 @@ impl fmt::Display for Amount {
 /// One dimension of intensity.
 struct Dimension {
     limit: &'static str,
+    /// What the author of an experiment has to lower.
+    setting: &'static str,
     /// Actions that always have this dimension, so a missing value is a violation.
     actions: &'static [Action],
     /// Returns the value of a fault.
@@ -39,30 +41,35 @@ struct Dimension {
 const DIMENSIONS: &[Dimension] = &[
     Dimension {
         limit: "intensity.cpuPercent",
+        setting: "the load of all CPU workers together",
         actions: &[Action::CpuStress],
         measured: |it| it.cpu_percent.map(Amount::Percent),
         permitted: |it| it.cpu_percent.map(Amount::Percent),
     },
     Dimension {
         limit: "intensity.memoryPercent",
+        setting: "the share of memory that it takes",
         actions: &[Action::MemoryStress],
         measured: |it| it.memory_percent.map(Amount::Percent),
         permitted: |it| it.memory_percent.map(Amount::Percent),
     },
     Dimension {
         limit: "intensity.diskFillPercent",
+        setting: "the share of the disk that it fills",
         actions: &[Action::DiskFill],
         measured: |it| it.disk_fill_percent.map(Amount::Percent),
         permitted: |it| it.disk_fill_percent.map(Amount::Percent),
     },
     Dimension {
         limit: "intensity.latency",
+        setting: "the latency",
         actions: &[Action::NetworkDelay, Action::IoDelay, Action::BlockDelay],
         measured: |it| it.latency.map(Amount::Duration),
         permitted: |it| it.latency.map(|span| Amount::Duration(span.0)),
     },
     Dimension {
         limit: "intensity.lossPercent",
+        setting: "the share of packets that it affects",
         actions: &[Action::NetworkLoss, Action::NetworkCorrupt],
         measured: |it| it.loss_percent.map(Amount::Percent),
         permitted: |it| it.loss_percent.map(Amount::Percent),
@@ -106,7 +113,7 @@ fn check_dimension(
     Some(Violation {
         measured,
         message,
-        remedy: format!("set the intensity to {permitted} or less"),
+        remedy: format!("set {} to {permitted} or less", dimension.setting),
         permitted: permitted.to_string(),
         field: fault.field.clone(),
         ..context.violation(ReasonCode::IntensityExceeded, dimension.limit)

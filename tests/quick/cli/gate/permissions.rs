@@ -178,3 +178,13 @@ fn deployed_policy_may_have_the_name_of_the_draft() {
         &["kill is allowed"],
     );
 }
+
+#[test]
+fn confirmed_version_is_shown_and_a_malformed_acceptance_is_not_called_one() {
+    let repository = repository();
+    let annotations = json!({"firebreak.dev/confirm-version": "15", "firebreak.dev/accept-risk.NoBackup": "YYYY-MM-DD REASON"});
+    let output =
+        gate(repository.write(DATABASE_FILE, &annotated(database("orders"), &annotations)));
+    assert_output(&output, 0, &["may move to version 15", "accepts nothing"]);
+    assert_lacks(&output, "accepts the risk");
+}

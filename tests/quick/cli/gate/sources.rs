@@ -140,3 +140,33 @@ fn exempt_lifts_a_denial_by_a_built_in_policy() {
     repository.0.add("apps/exemption.yaml", &exemption.out);
     assert_output(&repository.0.run(&["check"]), 0, &["lifted by Exemption"]);
 }
+
+#[test]
+fn draft_is_not_relaxed_in_silence_while_it_is_in_audit_mode() {
+    let repository = repository();
+    repository
+        .write(POLICY_FILE, &named("baseline", &json!({"edition": 2027, "enforcement": "Audit"})))
+        .commit();
+    assert_passes(&gate(
+        repository.write(POLICY_FILE, &named("baseline", &json!({"edition": 2027}))),
+    ));
+    for mode in ["Audit", "Deny"] {
+        let relaxed = allowing_failover(mode);
+        let output = gate(repository.write(POLICY_FILE, &relaxed));
+        assert_output(&output, 1, &["PolicyWeakened", "from Never to WithHealthyStandby"]);
+        assert_passes(&gate(
+            repository.write(POLICY_FILE, &with_reason(relaxed, "we test failovers")),
+        ));
+    }
+}
+
+#[test]
+fn shown_policy_says_what_postgresql_selects_without_the_edition() {
+    let repository = repository();
+    let spec = json!({"protects": {"databases": ["postgresql"]}, "limits": {"maxPods": 1}});
+    let shown = |spec: &Value| {
+        check(repository.write(POLICY_FILE, &named("own", spec)), &["--show-policies"])
+    };
+    assert_output(&shown(&spec), 0, &["postgresql in protects.databases selects only that kind"]);
+    assert!(!shown(&super::merged(spec, &json!({"edition": 2027}))).out.contains("only that kind"));
+}

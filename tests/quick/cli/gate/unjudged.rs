@@ -3,8 +3,9 @@
 use serde_json::json;
 
 use super::{
-    KILL_FILE, PROJECT, World, assert_lacks, assert_output, assert_passes, check, database, gate,
-    kill, merged, object, project, repository, snapshot,
+    DATABASE_FILE, KILL_FILE, PROJECT, World, annotated, assert_lacks, assert_output,
+    assert_passes, check, database, gate, kill, merged, named, object, project, repository,
+    snapshot,
 };
 
 const BROKEN: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: [";
@@ -92,4 +93,37 @@ fn snapshot_does_not_hide_a_database_of_the_files() {
         0,
         &["kill is allowed"],
     );
+}
+
+#[test]
+fn other_commands_do_not_call_chaos_without_its_pods_harmless() {
+    let repository = repository();
+    let tests = json!({"policies": ["new.yaml"], "tests": [{"name": "kill", "object": KILL_FILE, "expect": {"decision": "Allow"}}]});
+    repository
+        .write(KILL_FILE, &kill(&json!({"mode": "one"})))
+        .write("old.yaml", &named("own", &json!({"limits": {"maxPods": 5}})))
+        .write("new.yaml", &named("own", &json!({"limits": {"maxPods": 2}})))
+        .write("tests.yaml", &tests);
+    let run = |line: &str| repository.0.run(&line.split(' ').collect::<Vec<_>>());
+    for command in ["exempt --for=2h --reason=drill", "review --from=old.yaml --to=new.yaml"] {
+        for (flag, code) in [("", 2), (" --no-project", 0)] {
+            let output = run(&format!("{command} {KILL_FILE}{flag}"));
+            assert_output(&output, code, &["could not be judged in full", "--world"]);
+            assert_lacks(&output, "no Exemption is needed");
+        }
+    }
+    assert_output(&run("test tests.yaml"), 0, &["the test has no pods"]);
+    assert_output(&run("exempt --for=2h --reason=TEXT"), 2, &["is a placeholder"]);
+}
+
+#[test]
+fn risks_says_that_a_database_is_shut_down() {
+    let repository = repository();
+    let risks = || repository.0.run(&["risks", "apps", "--no-project"]);
+    assert_lacks(&risks(), "is shut down");
+    repository.write(
+        DATABASE_FILE,
+        &annotated(database("orders"), &json!({"cnpg.io/hibernation": "on"})),
+    );
+    assert_output(&risks(), 0, &["orders is shut down"]);
 }
