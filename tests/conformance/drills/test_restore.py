@@ -114,7 +114,8 @@ def printed(output: str, containing: str) -> str:
     return str(command)
 
 
-def test_dropped_table_comes_back_by_the_printed_steps(original: Original, shell: Shell) -> None:
+def drop_and_restore_table(original: Original, shell: Shell) -> tuple[int, str]:
+    """Follows the printed steps. Returns the time before the drop, and the output of the restore."""
     assert "can be restored to any time" in shell.run(original.restore)
     original.archive()
     time.sleep(3)
@@ -139,7 +140,15 @@ def test_dropped_table_comes_back_by_the_printed_steps(original: Original, shell
     shell.follow(output, "--discard")
     original.assert_no_copy()
     original.check_unharmed()
+    return moment, output
 
+
+def test_dropped_table_comes_back_by_the_printed_steps(original: Original, shell: Shell) -> None:
+    drop_and_restore_table(original, shell)
+
+
+def test_printed_new_database_is_guarded_and_backed_up(original: Original, shell: Shell) -> None:
+    moment, output = drop_and_restore_table(original, shell)
     output = shell.run(f"{printed(output, '--new-database')} --yes")
     original.assert_rows_up_to(moment, "source-restored")
     new = f"{original.namespace.name}/source-restored"

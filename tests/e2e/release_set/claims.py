@@ -48,7 +48,9 @@ FIX_BUDGET = Check(f"{FIX}[NoBudget]", 2)
 DRAIN = Check("conformance/test_advice.py::test_printed_steps_drain_every_worker_while_writes_go_on", 8)
 
 FIRST_BACKUP = Check("conformance/drills/test_backups.py::test_first_backup_restores[cnpg-plugin]", 4)
-RESTORE = Check("conformance/drills/test_restore.py::test_dropped_table_comes_back_by_the_printed_steps[cnpg-plugin]", 6)
+RESTORE = Check(
+    "conformance/drills/test_restore.py::test_dropped_table_comes_back_by_the_printed_steps[cnpg-plugin]", 3
+)
 VELERO = Check("conformance/drills/test_velero.py::test_no_request_of_velero_is_denied", 5)
 UNDELETE = "conformance/drills/undelete/test_undelete.py"
 UNDELETE_CRD = Check(f"{UNDELETE}::test_crd_deleted", 4)

@@ -121,6 +121,8 @@ def with_haproxy(stack: XtraDB) -> None:
     stack.manifest["metadata"] = {"name": "sales", "namespace": XTRADB, "finalizers": ["percona.com/delete-pxc-pvc"]}
     spec = stack.manifest["spec"]
     del spec["backup"]
+    # Members that wait for recovery are Ready. Only the operator's default delay lets it notice a crash before that.
+    spec["pxc"]["readinessProbes"] = {"periodSeconds": QUICK_PROBE["periodSeconds"]}
     proxy = spec.pop("proxysql")
     del proxy["volumeSpec"]
     spec |= {"crVersion": "1.20.0", "secretsName": "sales-secrets", "haproxy": proxy | {"size": 2}}
@@ -189,8 +191,14 @@ def test_operator_and_client_agree_with_firebreak(with_operator: Cluster, node: 
     kill(stack, node, 0, 1, 2)
     until("the members to wait for the operator", lambda: "LAST_LINE" in stack.kubectl("logs", "sales-pxc-0", "-cpxc"))
     assert not stack.writes()[-1].acknowledged
-    assert stack.report()["assessment"]["state"] != "Healthy"
-    stack.wait_for_client(timeout=300)
+    deadline = time.time() + 300
+    while True:
+        state = stack.report()["assessment"]["state"]
+        if stack.writes()[-1].acknowledged:
+            break
+        assert state != "Healthy"
+        assert time.time() < deadline
+        time.sleep(1)
     stack.assert_agreement(writer=0, members=3)
     stack.settle()
     stack.assert_no_lost_write(stack.mysql("SELECT id FROM app.client_writes"))

@@ -136,6 +136,8 @@ class Galera(Stack):
         for kind in (self.kind, f"{self.kind}Backup"):
             self._define(kind)
         self._issue_certificate()
+        # The operator would create this Secret, and the denial of a deletion says to save it.
+        self.kubectl("create", "secret", "generic", "sales-secrets", "--from-literal=root=unused")
         for index in range(3):
             self.add_service(f"member-{index}", 3306, {"statefulset.kubernetes.io/pod-name": f"sales-pxc-{index}"})
         self.apply_template("galera", completed=f"{datetime.now(UTC) + timedelta(seconds=30):%Y-%m-%dT%H:%M:%SZ}")
