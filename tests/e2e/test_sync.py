@@ -37,6 +37,7 @@ FILES = {
     "profiles/a": "a",
     "profiles/b": "b",
     "examples/README.md": "",
+    "docs/runbook/README.md": "",
     "src/cli/report/assets/style.css": "",
     ".gitignore": "ignored",
 }

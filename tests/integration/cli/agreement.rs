@@ -112,12 +112,8 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
         }
 
         let exempt = dir.run(&["exempt", "object.yaml", &world, "--for=1h", "--reason=test"]);
-        assert_eq!(
-            !exempt.err.contains("no object is denied"),
-            is_denied,
-            "{text}{}",
-            exempt.describe()
-        );
+        let finds_denial = !exempt.out.is_empty() || exempt.code != Some(0);
+        assert_eq!(finds_denial, is_denied, "{text}{}", exempt.describe());
 
         let blocks =
             "```text world\nworld/ledger.yaml\n```\n\n## Case\n\n```text object\nobject.yaml\n```";
