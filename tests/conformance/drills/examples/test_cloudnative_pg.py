@@ -85,6 +85,9 @@ def test_cnpg_proposal(guarded: Cluster, tmp_path: Path) -> None:
     if "chaos-mesh" not in guarded.versions():
         assert "ToolMissing" in stack.kubectl("get", "sanctionedexperiment/standby-failure", "--output=yaml")
         assert "Chaos Mesh" in stack.shell.attempt("firebreak doctor").stdout
+        # kubectl sends only what has changed, so the dry run needs another name.
+        copy = f"sed 's/name: standby-failure/name: another/' {stack.directory}/experiments.yaml"
+        assert "Chaos Mesh is not installed" in stack.shell.run(f"{copy} | kubectl apply --dry-run=server --filename -")
         assert (
             "Chaos Mesh" in stack.shell.attempt(f"firebreak check {stack.directory}/experiments.yaml --context").stdout
         )

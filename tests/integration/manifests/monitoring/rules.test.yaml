@@ -1,6 +1,7 @@
 # promtool tests: each alert has a firing and a non-firing case. Samples are one minute apart.
 rule_files:
   - ../../../../manifests/monitoring/rules.yaml
+  - ../../../../manifests/monitoring/former-names.yaml
 evaluation_interval: 1m
 tests:
   - name: RunFailed fires for 15 minutes after a failed run
@@ -1143,3 +1144,37 @@ tests:
               summary: 'An experiment is running on Cluster shop/pg'
               description: 'Other alerts for Cluster shop/pg are expected while this one fires.'
               runbook_url: 'docs/runbook/FirebreakFaultActive.md'
+
+  - name: the former names count dependency failures, name the missed pod, and show outcomes
+    interval: 1m
+    input_series:
+      - series: 'firebreak_injections_total{namespace="ai", experiment="s3-dependency-unreachable", fault="NetworkPartition", outcome="Confirmed"}'
+        values: '2x5'
+      - series: 'firebreak_injections_total{namespace="ai", experiment="standby-partition", fault="NetworkPartition", outcome="Confirmed"}'
+        values: '3x5'
+      - series: 'firebreak_missed_targets_total{namespace="shop", target="pg-1", fault="PodKill"}'
+        values: '1x5'
+      - series: 'firebreak_missed_targets_total{namespace="shop", target="pg-2", fault="CpuStress"}'
+        values: '1x5'
+      - series: 'firebreak_run_phase{namespace="shop", experiment="kill", fault="PodKill", run="kill-2", phase="Active"}'
+        values: '1x5'
+      - series: 'firebreak_last_run_timestamp_seconds{namespace="shop", experiment="kill", fault="PodKill", outcome="Failed"}'
+        values: '60x5'
+    promql_expr_test:
+      - expr: chaos_dependency_failures_created_total
+        eval_time: 3m
+        exp_samples:
+          - labels: 'chaos_dependency_failures_created_total{scenario="s3-dependency-unreachable", failure_type="NetworkPartition"}'
+            value: 2
+      - expr: chaos_pod_kill_failures_total
+        eval_time: 3m
+        exp_samples:
+          - labels: 'chaos_pod_kill_failures_total{namespace="shop", pod_name="pg-1"}'
+            value: 1
+      - expr: chaos_experiment_status
+        eval_time: 3m
+        exp_samples:
+          - labels: 'chaos_experiment_status{experiment_type="PodKill", status="Active"}'
+            value: 1
+          - labels: 'chaos_experiment_status{experiment_type="PodKill", status="Failed"}'
+            value: 1
