@@ -46,7 +46,7 @@ pub(crate) fn records(
             name: group.name.to_string(),
             uid: group.identity().map(|identity| identity.uid.clone()).unwrap_or_default(),
             effect: loss.describe(),
-            data_kept: loss.effect == Effect::Kept || loss.is_kept_by_firebreak(),
+            data_kept: loss.keeps_data() || loss.is_kept_by_firebreak(),
             confirmed_by: Confirmation::of(Some(request), loss.id, inventory)
                 .users
                 .into_iter()
@@ -56,7 +56,7 @@ pub(crate) fn records(
         }
     };
     let losses = deletion::losses(request, inventory);
-    losses.iter().filter(|loss| loss.is_destructive() || loss.event.is_some()).map(record).collect()
+    losses.iter().filter(|loss| loss.is_serious()).map(record).collect()
 }
 
 pub(super) fn backup(

@@ -2,8 +2,8 @@
 
 use super::finding::Findings;
 use super::{Reason, Severity, Subject};
-use crate::model::assessment::{VolumeHazard, is_cache, volume_hazard};
-use crate::model::inventory::ClaimState;
+use crate::model::assessment::{Assessment, VolumeHazard, is_cache, volume_hazard};
+use crate::model::inventory::{ClaimState, PodId};
 
 pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
     let inventory = subject.inventory;
@@ -18,13 +18,7 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
                 format!("find out why from `kubectl describe pvc {claim} --namespace {namespace}`"),
             )
         } else if let (ClaimState::Terminating, Some(member)) = (volume.state, volume.member) {
-            let pod = &inventory.pod(member).name;
-            (
-                "is being deleted, and goes when its pod stops",
-                format!(
-                    "do not promote {pod}; if it is the primary, switch over; if no other member has the data, dump it; then delete {pod}, so that it gets a new claim"
-                ),
-            )
+            ("is being deleted, and goes when its pod stops", fix_for_doomed(subject, member))
         } else {
             continue;
         };
@@ -48,6 +42,22 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
         Some(VolumeHazard::SecondServer) => findings
             .add(Reason::UpdateStartsSecondServer, "a rolling update starts a second server on its claim, which ReadWriteOnce allows on one node")
             .fix("set `spec.strategy: {type: Recreate, rollingUpdate: null}` in its Deployment, which restarts nothing"),
+    }
+}
+
+fn fix_for_doomed(subject: &Subject<'_>, member: PodId) -> String {
+    let database = Assessment::lasting(subject.inventory, subject.group);
+    let pod = &subject.inventory.pod(member).name;
+    match database {
+        Some(database) if database.count_lasting() == 0 => {
+            "do not delete or restart any of its pods, because no healthy member keeps its claim; then dump its data; then create the database under another name, and load the dump".to_owned()
+        }
+        Some(database) if database.is_primary(member) => {
+            format!("switch over to a member that keeps its claim; then delete {pod}, so that it gets a new claim")
+        }
+        Some(_) | None => format!(
+            "do not promote {pod}; if it is the primary, switch over; then delete {pod}, so that it gets a new claim"
+        ),
     }
 }
 

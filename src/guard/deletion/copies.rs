@@ -59,7 +59,19 @@ impl<'i> Guarded<'i> {
             };
         }
         let effect = if volumes.is_empty() {
-            if event.is_some() || !deleted.is_empty() { Effect::Kept } else { Effect::SpareCopy }
+            if event.is_some() {
+                Effect::Kept
+            } else if deleted.is_empty() {
+                Effect::SpareCopy
+            } else if cause == Cause::Deletion
+                && (deleted.len() == holding().count()
+                    || self.partial_effect(&deleted, cause) != Effect::SpareCopy)
+            {
+                // A retained volume keeps its data, but nothing gives it back to the member.
+                Effect::Detached
+            } else {
+                Effect::Kept
+            }
         } else if volumes.len() == holding().count() {
             Effect::AllData
         } else {

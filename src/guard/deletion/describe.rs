@@ -86,6 +86,9 @@ impl DataLoss<'_> {
         }
         match &self.effect {
             Effect::Kept => self.describe_kept(),
+            Effect::Detached => {
+                format!("takes a claim that the database needs, but {}", self.describe_kept())
+            }
             Effect::SpareCopy if self.volumes.is_empty() => format!("destroys no data of {group}"),
             Effect::SpareCopy
                 if group.database.iter().any(|own| {

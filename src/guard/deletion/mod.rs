@@ -68,6 +68,8 @@ pub(crate) struct DataLoss<'i> {
 pub(crate) enum Effect {
     /// Its data stays in volumes that are retained or orphaned.
     Kept,
+    /// The database stays, and loses a claim that it cannot do without. The owner of the volume retains it.
+    Detached,
     /// Only copies go that the database can rebuild.
     SpareCopy,
     AllData,
@@ -98,7 +100,17 @@ impl DataLoss<'_> {
 
     /// Whether a policy requires a backup or a confirmation for it.
     pub(crate) fn is_destructive(&self) -> bool {
-        ![Effect::Kept, Effect::SpareCopy].contains(&self.effect)
+        ![Effect::Kept, Effect::Detached, Effect::SpareCopy].contains(&self.effect)
+    }
+
+    /// Whether the database loses its data or the use of it. Only such a loss is judged and recorded.
+    pub(crate) fn is_serious(&self) -> bool {
+        self.is_destructive() || self.event.is_some() || self.effect == Effect::Detached
+    }
+
+    /// Whether the data stays because of a choice of its owner, and not of firebreak.
+    pub(crate) fn keeps_data(&self) -> bool {
+        [Effect::Kept, Effect::Detached].contains(&self.effect)
     }
 }
 

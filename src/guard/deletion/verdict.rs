@@ -114,7 +114,7 @@ impl Case<'_> {
         }
         let mut violations = Vec::new();
         let mut unconfirmed: Vec<&DataLoss<'_>> = Vec::new();
-        for loss in losses.iter().filter(|loss| loss.is_destructive() || loss.event.is_some()) {
+        for loss in losses.iter().filter(|loss| loss.is_serious()) {
             let found = self.violations(loss);
             if found.iter().any(|violation| violation.exempted_by.is_none()) {
                 unconfirmed.push(loss);
@@ -380,7 +380,7 @@ impl Case<'_> {
         if loss.is_kept_by_firebreak() && loss.event.is_some() {
             return None;
         }
-        if loss.effect == Effect::Kept && !loss.kept_volumes().is_empty() {
+        if loss.keeps_data() && !loss.kept_volumes().is_empty() {
             return Some(format!("this {}", loss.describe()));
         }
         let gap = backup_gap(loss, self.inventory, rule.max_age(), self.now);

@@ -63,8 +63,11 @@ impl<'a> Maintenance<'a> {
     }
 
     /// Whether the claim of a standby is being deleted. That waits for the pod, and the operator waits for that.
+    /// It is no repair if the claims of all others are going too.
     fn is_awaited(self) -> bool {
-        !self.takes_primary() && self.members.iter().all(|member| self.database.is_doomed(*member))
+        !self.takes_primary()
+            && self.members.iter().all(|member| self.database.is_doomed(*member))
+            && self.database.count_lasting() > 0
     }
 
     fn takes_primary(self) -> bool {

@@ -190,7 +190,7 @@ impl<'a> Health<'a> {
     }
 
     /// Whether it would serve after the loss of any one member. That is unknown without its primary.
-    pub(crate) fn is_redundant(self) -> Option<bool> {
+    pub(super) fn is_redundant(self) -> Option<bool> {
         let has_spare = self.spare_members() > 0;
         let mut standbys = self.database.standbys.iter();
         match &self.database.writer {

@@ -60,6 +60,19 @@ impl<'a> Assessment<'a> {
         volumes.any(|own| own.member == Some(member) && own.state == ClaimState::Terminating)
     }
 
+    /// Counts the members that work, and whose claims stay.
+    pub(crate) fn count_lasting(self) -> u32 {
+        to_u32(self.health().members_up().filter(|member| !self.is_doomed(*member)).count())
+    }
+
+    /// Whether it would serve after the loss of any one member. One whose claim is being deleted is no reserve.
+    pub(crate) fn is_redundant(self) -> Option<bool> {
+        if self.count_lasting() <= self.database.quorum.needs().max(1) {
+            return Some(false);
+        }
+        self.health().is_redundant()
+    }
+
     /// Whether a member that has lost its pod is known to go on counting for the quorum. For some engines the
     /// quorum is only the cautious guess that chaos is judged by, which is no evidence against an update.
     pub(crate) fn has_fixed_membership(self) -> bool {

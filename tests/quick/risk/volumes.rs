@@ -68,6 +68,23 @@ fn claim_is_unbound_if_it_is_lost_or_its_member_waits_for_it() {
 }
 
 #[test]
+fn pod_of_a_deleted_claim_is_to_be_deleted_only_if_another_member_keeps_the_data() {
+    for (pods, advises_deletion) in [(["pg-1"].as_slice(), true), (&["pg-0", "pg-1"], false)] {
+        let mut world = World::with_postgres(&[0, 1]);
+        for pod in ["pg-0", "pg-1"] {
+            world.claim(pod, "Bound");
+            if pods.contains(&pod) {
+                let claim = world.0.last_mut().unwrap();
+                claim["metadata"]["deletionTimestamp"] = json!(LATER);
+            }
+        }
+        let finding = world.findings("ClaimUnbound")[0].to_string();
+        assert_eq!(finding.contains("delete pg-1"), advises_deletion, "{finding}");
+        assert_eq!(finding.contains("dump its data"), !advises_deletion, "{finding}");
+    }
+}
+
+#[test]
 fn update_starts_a_second_server_unless_the_old_pod_stops_first() {
     let surge =
         |surge: Value| json!({"type": "RollingUpdate", "rollingUpdate": {"maxSurge": surge}});

@@ -49,7 +49,7 @@ impl AssessmentReport {
             cause: database.disturbance().filter(|_| !database.is_paused()),
             needs_attention: health.needs_attention(),
             serving: health.is_serving(),
-            redundant: health.is_redundant(),
+            redundant: database.is_redundant(),
             needs_backup,
             backed_up: (!backup.as_ref().is_err_and(Problem::is_unknown)).then_some(backup.is_ok()),
             backup_problems: problems

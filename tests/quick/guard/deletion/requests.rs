@@ -110,6 +110,40 @@ fn claim_is_denied_for_the_primary_the_last_copy_and_the_quorum() {
 }
 
 #[test]
+fn needed_claim_of_a_retained_volume_is_judged_even_if_the_data_stays() {
+    let retain = json!({"spec": {"persistentVolumeReclaimPolicy": "Retain"}});
+    let rule = json!({"require": "Confirmation", "evenIfDataStays": true});
+    let guarded = |world: World| world.with("PersistentVolume", "pv", &retain).with_rule(&rule);
+    let needed = "takes a claim that the database needs";
+
+    let world = guarded(World::cnpg(3));
+    assert_denied(&world.delete(CLAIM, "orders-1"), needed);
+    assert_allowed(&world.delete(CLAIM, "orders-2"));
+    assert_denied(&guarded(World::cnpg(1)).delete(CLAIM, "orders-1"), needed);
+
+    let etcd = guarded(plain("etcd", 3, &json!({})));
+    assert_allowed(&etcd.delete(CLAIM, "data-db-1"));
+    assert_denied(
+        &etcd.with(CLAIM, "data-db-0", &terminating()).delete(CLAIM, "data-db-1"),
+        needed,
+    );
+}
+
+#[test]
+fn standby_whose_claim_is_going_is_no_repair_if_every_claim_is_going() {
+    let spec = json!({"spec": {"edition": 2027, "protects": {}}});
+    let broken =
+        json!({"status": {"phase": "Cluster is unrecoverable and needs manual intervention"}});
+    let world =
+        World::cnpg(3).with("BlastRadiusPolicy", "keep", &spec).with("Cluster", "orders", &broken);
+    assert_allowed(
+        &world.clone().with(CLAIM, "orders-2", &terminating()).delete("Pod", "orders-2"),
+    );
+    let all = world.with(CLAIM, "orders", &terminating());
+    assert_denied(&all.delete("Pod", "orders-2"), "unrecoverable");
+}
+
+#[test]
 fn claims_are_still_guarded_after_a_scale_to_zero() {
     let world = plain("postgresql", 1, &json!({}));
     assert_allowed(&world.update("StatefulSet", "db", &json!({"spec": {"replicas": 0}})));
