@@ -289,7 +289,8 @@ impl<'a> DialectContext<'a> {
         }
         let message = format!(
             "the storage of {} has not been verified to be reachable, and logs that cannot be \
-             archived fill the disk; no backups are added",
+             archived fill the disk; no backups are added until the BackupDefaults are applied, \
+             and `firebreak doctor` finds their storage reachable",
             self.defaults
         );
         Err(BackupSkip::new(BackupSkipReason::Storage, message))

@@ -116,7 +116,9 @@ impl Assessment<'_> {
     /// Returns the times that a restore may try, or why there are none. What was archived before a failure still counts.
     pub(crate) fn reach(self) -> Result<Reach, String> {
         let facts = self.facts();
-        let (from, gap) = match self.archive() {
+        // A drill may have failed for a cause that is fixed by now, and a copy harms nothing.
+        let flaw = |point| self.flaw(point).filter(|flaw| !flaw.is_of_drill());
+        let (from, gap) = match archive(facts, flaw) {
             Archive::Off => return Err("it archives no log".to_owned()),
             Archive::WithoutBase(cause) => return Err(cause),
             Archive::Open { from, .. } => (from, None),
@@ -133,7 +135,7 @@ impl Assessment<'_> {
             | LogArchive::Working
             | LogArchive::VerifiedAt(_) => None,
         };
-        let earlier = before.find_map(|point| self.flaw(point)).map(|flaw| flaw.to_string());
+        let earlier = before.find_map(flaw).map(|flaw| flaw.to_string());
         Ok(Reach { from, earlier, until, gap })
     }
 

@@ -74,6 +74,18 @@ fn start_restored(objects: &mut BTreeMap<String, Value>) {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn failed_drill_is_a_warning_and_no_refusal() {
+    let failure = json!({"startedAt": "2026-11-23T04:00:00Z", "run": "drill-2", "message": "the key is wrong"});
+    let spec = json!({"spec": {"database": {"uid": "1"}, "failure": failure}});
+    let mut objects = cnpg();
+    objects.push(object("firebreak.dev/v1alpha1", "RestoreTest", "db", spec));
+    let cluster = StoredCluster::start(objects).await;
+    let doubt = "the drill drill-2 found that the key is wrong";
+    assert_output(&cluster.run("restore shop/db"), 0, &["from  2026-11-20 03:00:01 UTC", doubt]);
+    assert_output(&cluster.run(&format!("{TO} --dry-run")), 0, &[doubt]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn time_that_the_backups_lack_is_refused_with_the_nearest_one() {
     let cluster = StoredCluster::start(cnpg()).await;
     assert_output(

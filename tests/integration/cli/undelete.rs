@@ -154,6 +154,21 @@ async fn schedule_that_outlived_its_cluster_gets_a_new_backup() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn earlier_backup_does_not_count_for_a_cluster_that_gets_a_new_backup_path() {
+    let injected = json!({"added": ["/spec/plugins"], "stamp": "20261121-1a2b3c4d"});
+    let mut resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &json!({"instances": 1}));
+    resource["metadata"]["annotations"] =
+        json!({"firebreak.dev/backup-injected": injected.to_string()});
+    let mut objects = deleted("postgresql", &[&resource], &["db-1"]);
+    objects[0]["spec"]["database"]["backup"] =
+        json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
+    let cluster = start(objects).await;
+    assert_output(&cluster.run("undelete shop/db --yes"), 0, &["Its backups go to a new path"]);
+    let annotations = &cluster.find("/clusters/db")["metadata"]["annotations"];
+    assert_eq!(annotations["firebreak.dev/last-backup-time"], Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn log_is_replayed_on_the_backup_from_before_the_deletion_until_the_spec_changes() {
     let spec = json!({"instances": 1, "backup": {"barmanObjectStore": {"destinationPath": "s3://backups"}}});
     let mut resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &spec);

@@ -119,6 +119,14 @@ impl BackupsArgs {
                 "no deletion of {name} is on record; `firebreak backups --deleted` lists all"
             );
         }
+        // Without the history, only one namespace was searched, and perhaps not the one that the user means.
+        ensure!(
+            !found.is_empty()
+                || namespace.is_some()
+                || records.gaps.is_empty()
+                || self.format == TableFormat::Json,
+            "no deletion is on record in the namespace of your context; for another one, specify --namespace"
+        );
         let states = self.states(&found, &records);
         let now = self.now.unwrap_or_else(Timestamp::now);
         match self.format {

@@ -138,6 +138,7 @@ impl BackupDefaultsArgs {
         format!(
             "# Databases of this kind that are created in this namespace without backups get these. For those that exist:
 #   firebreak plan --backup --context --backup-defaults THIS_FILE
+# BackupDefaults belong to no namespace, so the platform team has to apply this file first.
 apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults
 metadata:

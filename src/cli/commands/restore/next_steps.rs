@@ -163,7 +163,7 @@ impl Restorer<'_, '_> {
             )
         };
         let mut steps = vec![format!(
-            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name.{placeholder}\n  {one_table} | {load}"
+            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name. Views on it, and the foreign keys of other tables to it, are not copied, so create those again.{placeholder}\n  {one_table} | {load}"
         )];
         if !plan.has_replacement() {
             steps.push(format!(

@@ -11,6 +11,7 @@ use super::original::Original;
 use super::queries::Server;
 use super::target::{Target, show_time};
 use crate::cli::inputs::session::Stop;
+use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::model::assessment::Reach;
 use crate::run::restore::copy::RESTORED_FROM;
 use crate::run::restore::job::POINT_IN_TIME_VARIABLE;
@@ -37,6 +38,14 @@ fn reach_of(original: &Original<'_>) -> Result<Reach, String> {
         Some(_) => Ok(Reach { from: None, earlier: None, until: None, gap: None }),
         None => original.database.reach(),
     }
+}
+
+fn doubt_from_drill(original: &Original<'_>) -> Option<String> {
+    let drill = original.database.failed_drill()?;
+    Some(format!(
+        "A restore fails unless this is fixed: the drill {} found that {}.",
+        drill.run, drill.message
+    ))
 }
 
 impl Restorer<'_, '_> {
@@ -75,6 +84,7 @@ impl Restorer<'_, '_> {
                 Target::Latest.options()
             }
         };
+        lines.extend(doubt_from_drill(original));
         for backup in original.database.backups() {
             lines.push(format!(
                 "A recent backup is {}, from {}.",
@@ -135,6 +145,9 @@ impl Restorer<'_, '_> {
         }
         if let Some(until) = reach.until.filter(|until| time > *until) {
             bail!(refuse("its log is not archived that far".to_owned(), Target::Time(until)));
+        }
+        if let Some(doubt) = doubt_from_drill(original) {
+            print_diagnostic(&doubt);
         }
         let Some(primary) = original.archiving_primary() else { return Ok(()) };
         if self.is_archived(&primary, time).await != Some(false) {

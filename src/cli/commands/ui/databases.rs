@@ -319,7 +319,8 @@ fn deleted(snapshot: &Snapshot, params: &Params) -> Vec<Value> {
 /// Returns the times that `firebreak restore` can reach, and how much of the span from the first one until now they are.
 fn reach(group: &Group, snapshot: &Snapshot) -> Option<Value> {
     DatabaseOperator::of_database(group)?.drill.as_ref()?;
-    let reach = Assessment::of(&snapshot.view.inventory, group, snapshot.now)?.reach().ok()?;
+    let database = Assessment::of(&snapshot.view.inventory, group, snapshot.now)?;
+    let reach = database.reach().ok().filter(|_| database.failed_drill().is_none())?;
     // A broken archive ends at a time that only the server knows, and the page names that problem.
     if reach.gap.is_some() {
         return None;

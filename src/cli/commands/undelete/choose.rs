@@ -16,7 +16,7 @@ use crate::base::object::Object;
 use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::database_records as records;
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, volume_ref};
-use crate::cluster::k8s::dynamic::Consistency;
+use crate::cluster::k8s::dynamic::{ApiError, Consistency};
 use crate::model::assessment::age_of;
 use crate::model::inventory::{Purpose, UNDELETED_FROM};
 use crate::operators::{DatabaseOperator, Undelete};
@@ -74,7 +74,14 @@ impl Undeleter<'_, '_> {
     /// Returns one record for each database that has had the name.
     async fn records(&self) -> anyhow::Result<Vec<DatabaseRecord>> {
         let (namespace, name) = &self.args.database;
-        let failed = |error| anyhow!("failed to read the history: {error}");
+        let failed = |error: ApiError| {
+            let advice = if error.has_code(403) {
+                "; ask an administrator of the cluster to run this command, because it also changes PersistentVolumes"
+            } else {
+                ""
+            };
+            anyhow!("failed to read the history: {error}{advice}")
+        };
         let mut all = match records::in_namespace(self.client, namespace, Consistency::Latest).await
         {
             // The CRD was deleted, with all records.

@@ -1,6 +1,6 @@
 //! The last lines of `undelete`: what is left to do until clients work again.
 
-use super::plan::{Plan, Starter, went_with_it};
+use super::plan::{Plan, Starter, gets_new_archive, went_with_it};
 use super::{Source, Undeleter};
 use crate::base::gitops::Deployer;
 use crate::base::object::Object;
@@ -70,8 +70,13 @@ impl Undeleter<'_, '_> {
         } else {
             format!("Check your data. No backup of it is known, and `firebreak risks {name}` says how to get one.")
         });
+        if record.backup.is_some() && plan.resource().is_some_and(gets_new_archive) {
+            steps.push(format!(
+                "Its backups go to a new path, so `firebreak restore` reaches no time before that new backup. The earlier backups stay where `firebreak backups --deleted {name}` says."
+            ));
+        }
         if plan.spare > 0 {
-            steps.push(format!("Once you are sure, `firebreak backups --volumes {name}` says how to free its other volumes."));
+            steps.push(format!("Once you are sure, `firebreak backups --volumes {name}` says how to free its other volumes. It does not list those that you retain yourself."));
         }
         format!("\n{heading} Left to do:\n{}", numbered(&steps))
     }

@@ -57,7 +57,7 @@ impl Undeleter<'_, '_> {
     pub(super) fn how_to_supply(&self, plan: &Plan<'_>) -> Vec<String> {
         let record = plan.record;
         let mut lines = vec![
-            "If you saved them as the denial of the deletion said, this creates them again:"
+            "If you saved them as the denial of the deletion said, this creates them again. Ignore AlreadyExists for those that have stayed:"
                 .to_owned(),
             self.kubectl(&format!(
                 "create -f {}",
@@ -182,7 +182,7 @@ impl Undeleter<'_, '_> {
         )];
         // The lines about the missing objects name the same file.
         if plan.missing.is_empty() {
-            lines.push("To keep the old one, if you saved it as the denial of the deletion said, run this first:".to_owned());
+            lines.push("To keep the old one, if you saved it as the denial of the deletion said, run this first. Ignore AlreadyExists for the objects that have stayed:".to_owned());
             lines.extend(self.how_to_get_the_namespace(record).await?);
             lines.push(self.kubectl(&format!(
                 "create -f {}",

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use super::remains::{Remaining, Remains, as_first};
 use super::{Source, Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, RemovedObject, objects};
+use crate::backup::record::Record;
 use crate::base::gitops::Deployer;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
@@ -298,6 +299,7 @@ fn prepared(
         let mut patch: Value = json!({"metadata": {"namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}}, "spec": spec});
         if source == Source::Volumes
             && *object.reference() == record.reference()
+            && !gets_new_archive(&object)
             && let Some(backup) = record
                 .backup
                 .as_ref()
@@ -309,6 +311,12 @@ fn prepared(
         Ok(Object::new(merged(object.into_value(), &patch))?)
     };
     objects.map(prepare).collect()
+}
+
+/// Whether the mutating webhook gives a resource another backup path, as it does whenever one with its defaults is created
+/// again. No earlier backup is in that path.
+pub(super) fn gets_new_archive(resource: &Object) -> bool {
+    Record::of(resource).is_some_and(|record| record.stamp().is_some())
 }
 
 impl<'p> Plan<'p> {
