@@ -1,15 +1,19 @@
-//! Finds the requests that create or use an override, or stop a chaos object, for the history.
+//! Finds the requests that create or use an override, or stop chaos, for the history.
 
 use std::collections::BTreeSet;
 
 use jiff::Timestamp;
+use serde_json::Value;
 
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::intervention::Intervention;
 use crate::api::policy::{EXEMPTION, GROUP};
+use crate::base::identity::AUTHOR;
+use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{Exemption, PolicySet, Violation};
+use crate::model::inventory::ActiveStop;
 use crate::run::state::STOP_REASON;
 use crate::run::supervise::stop::STOPPED_BY;
 
@@ -52,6 +56,36 @@ impl Intervention {
                 })
             })
             .collect()
+    }
+
+    /// Returns the record of an EmergencyStop, unless that only asks for a restart.
+    pub(crate) fn of_stop(stop: &Object, created: Timestamp) -> Option<Self> {
+        let scope = ActiveStop::read(stop);
+        if scope.is_resume_request() {
+            return None;
+        }
+        let spec = &stop.value()["spec"];
+        let own = &spec["scope"];
+        let listed = own["namespaces"].as_array().into_iter().flatten();
+        let labelled = &own["namespaces"]["matchLabels"]["kubernetes.io/metadata.name"];
+        let namespaces: BTreeSet<&str> = listed
+            .chain([labelled, &own["database"]["namespace"], &own["object"]["namespace"]])
+            .filter_map(Value::as_str)
+            .collect();
+        let effect = if scope.covers_everything() {
+            "stops all chaos".to_owned()
+        } else {
+            format!("stops the chaos in its scope, {own}")
+        };
+        Some(Self {
+            time: Rfc3339Time(created),
+            user: stop.annotation(AUTHOR).unwrap_or("unknown").to_owned(),
+            object: stop.reference().to_string(),
+            namespaces: namespaces.into_iter().map(str::to_owned).collect(),
+            effect: bounded(&effect),
+            reason: bounded(spec["reason"].as_str().unwrap_or_default()),
+            ended_guards: Vec::new(),
+        })
     }
 
     pub(crate) fn of(request: &Request, now: Timestamp) -> Option<Self> {

@@ -101,9 +101,9 @@ spec:
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
-metadata: {name: override-1} # > override-1 admits any removal
+metadata: {name: override-1} # > override-1 admits any harmful update
 spec:
-  override: {database: orders} # > This override admits any removal of the pods of orders in shop.
+  override: {database: orders} # > This override admits any harmful update and any removal of the pods of orders in shop.
   objects: {namespaces: [shop]}
   policies: ["*"]
   permits: [Override]

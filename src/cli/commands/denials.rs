@@ -54,7 +54,7 @@ pub(in crate::cli) struct DenialsArgs {
     /// Show only what was admitted because a policy is in Audit mode
     #[arg(long)]
     audit: bool,
-    /// List the overrides, what they admitted, and the stopped chaos objects instead, each with its user and reason
+    /// List the overrides, what they admitted, and the stops of chaos instead, each with its user and reason
     #[arg(long, conflicts_with_all = ["reason", "policy", "audit"])]
     interventions: bool,
     #[command(flatten)]
@@ -78,7 +78,7 @@ struct Denials {
 
 impl DenialsArgs {
     fn read(&self) -> anyhow::Result<Denials> {
-        let cluster = self.cluster.for_team(self.namespace.as_deref())?;
+        let cluster = self.cluster.for_team_records(self.namespace.as_deref())?;
         let namespace = self.namespace.as_deref().unwrap_or_default();
         let records = Records::read(&cluster, &[HISTORY_PAGE], namespace)?;
         if records.lacks_denials() {

@@ -121,6 +121,14 @@ impl ClusterArgs {
         Ok(Self { world: Vec::new(), live: self.live.for_team(requested)? })
     }
 
+    /// Applies [`LiveClusterArgs::for_team_records`], unless a world is selected.
+    pub(crate) fn for_team_records(&self, requested: Option<&str>) -> anyhow::Result<Self> {
+        if !self.world.is_empty() {
+            return Ok(self.clone());
+        }
+        Ok(Self { world: Vec::new(), live: self.live.for_team_records(requested)? })
+    }
+
     /// Like [`Self::read_inventory`], but falls back to one namespace and says so. The name of the
     /// `database` may include that namespace.
     pub(crate) fn read_visible_inventory(

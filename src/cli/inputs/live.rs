@@ -130,6 +130,12 @@ impl LiveClusterArgs {
         Ok(Self { team, ..self.clone() })
     }
 
+    /// Like [`Self::for_team`], for a command that reads runs or their history.
+    pub(crate) fn for_team_records(&self, requested: Option<&str>) -> anyhow::Result<Self> {
+        let find = async |client| Box::pin(team::namespace_of_runs(&client, requested)).await;
+        Ok(Self { team: self.with_client(find)?, ..self.clone() })
+    }
+
     /// Returns the namespace that reads are limited to.
     pub(crate) fn team(&self) -> Option<&str> {
         self.team.as_deref()

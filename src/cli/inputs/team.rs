@@ -37,6 +37,21 @@ pub(crate) async fn namespace(client: &Client, requested: Option<&str>) -> Optio
     (is_limited && try_list(client, pods(namespace)).await.is_ok()).then(|| namespace.to_owned())
 }
 
+/// Returns that namespace if the user may list its runs, but not those of all namespaces. The role
+/// `firebreak-viewer` shows a team all pods, and must not take its own runs and denials away.
+pub(crate) async fn namespace_of_runs(client: &Client, requested: Option<&str>) -> Option<String> {
+    if let Some(team) = Box::pin(namespace(client, requested)).await {
+        return Some(team);
+    }
+    let all = try_list(client, firebreak_ref(RUN_KIND, "", "")).await;
+    if !all.is_err_and(|error| error.has_code(403)) {
+        return None;
+    }
+    let namespace = requested.unwrap_or(client.default_namespace());
+    let own = try_list(client, firebreak_ref(RUN_KIND, namespace, "")).await;
+    own.is_ok().then(|| namespace.to_owned())
+}
+
 async fn try_list(client: &Client, kind: ObjectRef) -> Result<(), ApiError> {
     let api = DynamicClient::new(client.clone()).api(&kind)?;
     with_timeout(api.list(&ListParams::default().limit(1))).await.map(drop)

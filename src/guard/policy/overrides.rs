@@ -83,7 +83,7 @@ impl Exemption {
             if *data { "any removal of the pods or the DATA" } else { "any removal of the pods" };
         Some(Override {
             name: self.name.clone(),
-            effect: format!("{losses} of {databases} in {place}"),
+            effect: format!("any harmful update and {losses} of {databases} in {place}"),
             author: self.author.clone(),
             approver: self.approver.clone().filter(|_| self.has_second_person),
             pending: None,

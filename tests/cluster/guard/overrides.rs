@@ -202,6 +202,19 @@ fn check_lifting(mut fixture: Fixture<'_>) {
     }
     expect_guards(&fixture, "Ok");
     check_history_of_a_use(&fixture);
+    check_history_of_a_stop(&fixture);
+}
+
+fn check_history_of_a_stop(fixture: &Fixture<'_>) {
+    let stop = format!("stop --all --namespace {NAMESPACE} --reason checkout");
+    let created = expect_output(fixture, &stop, "is in force");
+    let name = created.split("EmergencyStop ").nth(1).unwrap().split(' ').next().unwrap();
+    let history = expect_output(fixture, "denials --interventions", "EmergencyStop");
+    let row = history.lines().find(|line| line.contains("EmergencyStop")).unwrap();
+    for part in ["pager", NAMESPACE, "checkout"] {
+        assert!(row.contains(part), "{part}: {history}");
+    }
+    expect_output(fixture, &format!("resume --stop {name}"), name);
 }
 
 /// Only a real request is on record. The earlier ones were dry runs.

@@ -356,11 +356,12 @@ async fn run_takes_the_next_name_if_another_started_in_the_same_second() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn status_sends_a_user_who_may_not_list_all_runs_to_their_namespace() {
+async fn status_shows_their_own_namespace_to_a_user_who_may_not_list_all_runs() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());
     cluster.store().forbidden_list = Some("experimentruns");
-    assert_output(&cluster.run(&["status"]), 2, &["pass your own --namespace"]);
+    assert_output(&cluster.run(&["status"]), 0, &["pod-delete-17 "]);
+    assert_output(&cluster.run(&["status", "--all-namespaces"]), 2, &["pass your own --namespace"]);
     assert_output(&cluster.run(&["status", "--namespace", "team"]), 0, &["pod-delete-17 "]);
 }
 

@@ -41,7 +41,7 @@ const MAX_LISTED: usize = 10;
 #[expect(clippy::struct_excessive_bools, reason = "they are flags of the command line")]
 pub(super) struct OverrideArgs {
     /// Create an override in the live cluster, for --database, --namespace or --all. It lifts every
-    /// denial of evicting or deleting their pods, and admits no chaos
+    /// denial of updating the databases or of removing their pods, and admits no chaos
     #[arg(long = "override", conflicts_with_all = ["paths", "world", "policy", "now", "approved_by", "user", "groups"])]
     pub(super) is_override: bool,
     /// Database of the override, as NAME or NAMESPACE/NAME

@@ -45,6 +45,7 @@ impl Terms<'_> {
         {
             text += "#   DurationMissing: the fault never ends, so it outlasts the Exemption\n";
         }
+        text += "# Whoever may change the policies can apply this, usually the platform team.\n";
         writeln!(
             text,
             "apiVersion: {GROUP}/{VERSION}\nkind: Exemption\nmetadata:\n  name: {}",

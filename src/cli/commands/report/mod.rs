@@ -287,7 +287,7 @@ impl ReportArgs {
     fn period_report(&self, now: Timestamp) -> anyhow::Result<Report> {
         let scenarios = self.scenarios.as_deref().map(read_scenarios).transpose()?;
         let requested = self.namespace.as_deref();
-        let cluster = self.cluster.for_team(requested)?;
+        let cluster = self.cluster.for_team_records(requested)?;
         let namespace = requested.or(cluster.live.team()).unwrap_or_default();
         let mut records = Records::read(&cluster, &[RUN_KIND, KIND, HISTORY_PAGE], namespace)?;
         records.gaps.extend(cluster.live.team().map(team::gap));

@@ -279,7 +279,7 @@ impl StatusArgs {
         if self.all_namespaces || self.run.is_some() {
             return self.show(out);
         }
-        let live = self.live.for_team(self.namespace.as_deref())?;
+        let live = self.live.for_team_records(self.namespace.as_deref())?;
         Self { live, ..self.clone() }.show(out)
     }
 

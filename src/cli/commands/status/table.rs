@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::api::experiment::recovery::BoundsStatus;
 use crate::api::experiment::status::RunPhase;
+use crate::api::stop::StopState;
 use crate::base::calendar::format_age;
 use crate::base::object::escape_to_one_line;
 use crate::cli::commands::stop::progress::render_objects;
@@ -174,7 +175,7 @@ fn render_chaos(
     format: TableFormat,
 ) -> String {
     let is_stopping = |status: &FullStatus| {
-        status.emergency_stops.iter().any(|stop| stop.stopping > 0)
+        status.emergency_stops.iter().any(|stop| stop.stopping > 0 && !awaits_recovery(stop))
             || status.runs.iter().any(|run| run.phase == RunPhase::Reverting)
     };
     let current = (&report.chaos, &report.paused, &report.chaos_errors, is_stopping(report));
@@ -215,9 +216,22 @@ fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
         None => format!("{scope} {until}"),
         Some(warning) => format!("{warning}\n  it exists {until}"),
     };
+    if awaits_recovery(stop) {
+        let open = stop.stopping;
+        return format!(
+            "EMERGENCY STOP {name}{suffix}\n  {effect}; every fault has ended, runs still open: {open}"
+        );
+    }
     let ending = stop.stopping;
     let ended = stop.stopped;
     format!("EMERGENCY STOP {name}{suffix}\n  {effect}; stopping: {ending}, stopped: {ended}")
+}
+
+/// Whether a stop counts only runs whose fault has ended. A run counts as stopping until it closes.
+fn awaits_recovery(stop: &StopRow) -> bool {
+    stop.stopping > 0
+        && !stop.objects.is_empty()
+        && stop.objects.iter().all(|object| object.state == StopState::Stopped)
 }
 
 fn cells(row: &RunRow, report: &FullStatus, now: Timestamp) -> Cells {
@@ -344,6 +358,24 @@ mod tests {
             cells(&RunRow::from(&run), &report(Vec::new(), Vec::new()).into(), now())[3],
             "Passed (not verified, availability not measured)"
         );
+    }
+
+    #[test]
+    fn run_that_awaits_its_recovery_is_not_called_unconfirmed() {
+        let run = serde_json::json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
+            "namespace": "db", "name": "drill-2", "state": "Stopped", "message": "no fault is in effect"});
+        let stop = StopRow {
+            objects: vec![serde_json::from_value(run).unwrap()],
+            name: "incident".to_owned(),
+            reason: String::new(),
+            everything: true,
+            stopping: 1,
+            stopped: 0,
+        };
+        let text =
+            plain(&Table::default().render_full(&report(vec![stop], Vec::new()).into(), now()));
+        assert!(text.contains("every fault has ended, runs still open: 1"), "{text}");
+        assert!(text.contains("no chaos is live"), "{text}");
     }
 
     #[test]

@@ -122,6 +122,8 @@ impl StopArgs {
             [] => String::new(),
             unfinished => format!("; unfinished runs: {}", unfinished.join(", ")),
         };
-        bail!("specify a run or a chaos object, or --all to stop all chaos{unfinished}")
+        let scope =
+            self.namespace.as_ref().map(|name| format!(" in namespace {name}")).unwrap_or_default();
+        bail!("specify a run or a chaos object, or --all to stop all chaos{scope}{unfinished}")
     }
 }

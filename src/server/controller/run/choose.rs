@@ -211,6 +211,8 @@ fn check_policies(
     if denying.is_empty() {
         Ok(())
     } else {
-        refused(TargetingErrorReason::Denied, denying.join("; "))
+        let advice =
+            "`firebreak check --context` on the experiment's file names the policy and the fix";
+        refused(TargetingErrorReason::Denied, format!("{}; {advice}", denying.join("; ")))
     }
 }

@@ -8,11 +8,13 @@ use tokio::time::sleep;
 use super::Supervisor;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::status::RunPhase;
+use crate::api::history::intervention::Intervention;
 use crate::api::stop::{EmergencyStopStatus, StopState, StoppedObject};
 use crate::base::object::Object;
 use crate::chaos::{is_labelled_as_chaos, is_tool_object, is_workload};
 use crate::cluster::k8s::chaos::{self, ChaosListing};
 use crate::cluster::k8s::dynamic::DynamicClient;
+use crate::cluster::k8s::record_pages;
 use crate::cluster::k8s::retry::retrying_client;
 use crate::cluster::k8s::stored_runs::{self, RUN_KIND, StoredRun, created, resource_version};
 use crate::model::inventory::{ActiveStop, Inventory};
@@ -28,6 +30,8 @@ use crate::server::controller::run::STOP_POLL_INTERVAL;
 
 /// Maximum number of objects in a status, which must fit into etcd.
 const MAX_LISTED_OBJECTS: usize = 500;
+/// The webhook writes the stopped objects to the same HistoryPage, at the same time.
+const RECORD_ATTEMPTS: u32 = 5;
 /// Each pass lists all chaos, and may have to patch a lot of it.
 /// On-call follows the status, so the backoff is short.
 const PACE: Pace = Pace {
@@ -112,7 +116,27 @@ impl Supervisor {
             is_settled &= status.objects.iter().all(|it| it.state != StopState::Stopping);
             is_settled &= self.update_status(stop, &status).await;
         }
+        // The history comes last, so that it delays no stop.
+        for stop in stops.iter().filter(|stop| stop.value()["status"].is_null()) {
+            Box::pin(self.record(stop)).await;
+        }
         is_settled
+    }
+
+    /// Adds a new stop to the history, which outlives it. A repeated record is dropped there.
+    async fn record(&self, stop: &Object) {
+        let Some(time) = created(stop) else { return };
+        let mut records = Vec::from_iter(Intervention::of_stop(stop, time));
+        for attempt in 1..=RECORD_ATTEMPTS {
+            match record_pages::append(&self.client, &mut records).await {
+                Ok(()) => return,
+                Err(error) if error.is_permanent() || attempt == RECORD_ATTEMPTS => {
+                    tracing::error!(stop = %stop.reference(), %error, "failed to add an EmergencyStop to the history");
+                    return;
+                }
+                Err(_) => {}
+            }
+        }
     }
 
     async fn enforce_one(
