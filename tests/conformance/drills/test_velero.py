@@ -1,5 +1,6 @@
 """Velero backs up and restores a guarded namespace with its data mover. The audit log is the witness."""
 
+import json
 import shutil
 from pathlib import Path
 
@@ -10,7 +11,7 @@ from conformance.conftest import path_from
 from conformance.drills.drill import Namespace
 from harness.node import Node
 from harness.results import Results
-from harness.system import CommandError, run, until
+from harness.system import attempt, run, until
 
 # The database has CloudNativePG's image, and no operator.
 pytestmark = pytest.mark.tools(VELERO, S3, CLOUDNATIVE_PG)
@@ -65,9 +66,16 @@ def test_no_request_of_velero_is_denied(with_storage: Cluster, node: Node, resul
 
     until("the table", lambda: sql(f"CREATE TABLE marks AS SELECT generate_series(1, {ROWS}); CHECKPOINT"), interval=2)
     deletion = ["delete", "namespace", namespace.name, "--dry-run=server"]
+
+    def denial() -> str:
+        return attempt(*node.enter, "kubectl", *deletion).stderr
+
     with cluster.fully_guarded():
-        with pytest.raises(CommandError, match="DeletionWithoutBackup"):
-            cluster.kubectl(*deletion)
+        assert "DeletionUnconfirmed" in denial()
+        # The draft asks for a confirmation whatever the backups, so only this setting shows that Velero's counts.
+        by_backup = json.dumps({"spec": {"deletions": {"require": "Backup"}}})
+        cluster.kubectl("patch", "blastradiuspolicy/baseline", "--type=merge", f"--patch={by_backup}")
+        until("the policy to ask for a backup", lambda: "DeletionWithoutBackup" in denial())
         velero("backup", f"--include-namespaces={namespace.name}", "--snapshot-move-data")
         until("the backup to count", lambda: cluster.kubectl(*deletion), timeout=60)
         namespace.delete()
