@@ -74,7 +74,10 @@ def test_no_request_of_velero_is_denied(with_storage: Cluster, node: Node, resul
         assert "DeletionUnconfirmed" in denial()
         # The draft asks for a confirmation whatever the backups, so only this setting shows that Velero's counts.
         by_backup = json.dumps({"spec": {"deletions": {"require": "Backup"}}})
-        cluster.kubectl("patch", "blastradiuspolicy/baseline", "--type=merge", f"--patch={by_backup}")
+        for policy in cluster.get("blastradiuspolicies")["items"]:
+            if "deletions" in policy["spec"]:
+                name = policy["metadata"]["name"]
+                cluster.kubectl("patch", "blastradiuspolicy", name, "--type=merge", f"--patch={by_backup}")
         until("the policy to ask for a backup", lambda: "DeletionWithoutBackup" in denial())
         velero("backup", f"--include-namespaces={namespace.name}", "--snapshot-move-data")
         until("the backup to count", lambda: cluster.kubectl(*deletion), timeout=60)
