@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::harness::audit::ACCOUNT;
 use crate::harness::nodes::stateful_set;
@@ -125,10 +125,25 @@ fn check_later_database(cluster: &TestCluster) {
         )
     });
     let findings = doctor(cluster);
-    assert!(findings.contains("protected by baseline, baseline-databases"), "{findings}");
+    assert!(findings.contains("protected by baseline\n"), "{findings}");
     assert!(findings.contains("may inject faults only in billing, shop"), "{findings}");
-    shell(cluster, "kubectl delete blastradiuspolicy baseline-databases");
-    assert!(doctor(cluster).contains("no database limit covers it"));
+
+    // The draft writes no database limit: the edition supplies it.
+    let spec = cluster.kubectl(&["get", "blastradiuspolicy", "baseline"]).json()["spec"].clone();
+    let patch = |spec: Value| {
+        let patch = format!("--patch={}", json!({"spec": spec}));
+        cluster
+            .kubectl(&["patch", "blastradiuspolicy", "baseline", "--type=merge", &patch])
+            .succeeds();
+    };
+    patch(json!({"edition": null, "deletions": null}));
+    let findings = doctor(cluster);
+    assert!(findings.contains("no database limit covers it"), "{findings}");
+    patch(spec);
+    until("the edition applies again", || {
+        let output = run_shell(cluster, kill).unwrap_or_else(|output| output);
+        ensure(output.contains("denied the request"), output)
+    });
 }
 
 /// Writes an experiment in `shop` on a workload in `billing`, as a member of a group.

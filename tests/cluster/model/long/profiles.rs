@@ -111,7 +111,7 @@ fn assert_cli_and_snapshot_agree(cluster: &TestCluster) {
     assert_eq!(code, Some(0), "{error}");
     let explain = |source: &str| firebreak(&["databases", "guarded/ledger", source]);
     let explained = explain(&live);
-    assert!(explained.1.contains("ledger-1  leader"), "{explained:?}");
+    assert!(explained.1.contains("ledger-1  primary"), "{explained:?}");
     assert_eq!(explained, explain(&format!("--world={snapshot}")));
 }
 
@@ -158,7 +158,9 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
     // Only the partition gets a warning, because it depends on the network plugin.
     assert_eq!(applied.stderr.lines().count(), 1, "{}", applied.stderr);
     assert!(applied.stderr.contains("if the network plugin leaves"), "{}", applied.stderr);
-    apply(&policies);
+    let relaxed = cluster.kubectl(&["apply", "-f", "-"]).input(policies.as_str()).run();
+    let warning = "Warning: this ends the guard on data for guarded/ledger\n";
+    assert_eq!((relaxed.code, relaxed.stderr.as_str()), (Some(0), warning));
     wait_for_denial("other", false);
     let all = [policies, exemption, experiments].concat();
     cluster.kubectl(&["delete", "-f", "-"]).input(all).succeeds();
