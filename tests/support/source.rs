@@ -37,7 +37,10 @@ pub(crate) fn sources(dir: &str) -> Vec<ProjectFile> {
     while let Some(dir) = dirs.pop() {
         for entry in fs::read_dir(&dir).expect("project directory is readable") {
             let path = entry.expect("directory entry is readable").path();
-            if path.ends_with(".git") || path.join("CACHEDIR.TAG").exists() {
+            // cargo tags `target` only if it creates it, and `make binary` may have done so first.
+            let is_build_output =
+                path == root().join("target") || path.join("CACHEDIR.TAG").exists();
+            if path.ends_with(".git") || is_build_output {
                 continue;
             }
             let list = if path.is_dir() { &mut dirs } else { &mut files };
