@@ -135,6 +135,7 @@ def drop_and_restore_table(original: Original, shell: Shell) -> tuple[int, str]:
     assert copy not in shell.attempt(f"firebreak risks --namespace {original.namespace.name}").stdout
     count = shell.run(f"echo 'SELECT count(*) FROM orders' | {printed(output, ' -it ')} -At 2>/dev/null")
     assert int(count) == ROWS
+    assert "no matching tables" in shell.run(printed(output, "pg_dump").replace("TABLE", "odrers"), exit_code=1)
     shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
     assert original.sql("SELECT count(*) FROM orders") == str(ROWS)
     shell.follow(output, "--discard")

@@ -173,6 +173,7 @@ def test_table_comes_back_from_a_chosen_dump(bare: Cluster, node: Node, shell: S
     assert "a dump has only" in shell.run(f"{restore} --to '1m ago' --yes", exit_code=1)
     assert "was not restored" in shell.run(f"{restore} --backup absent.sql --yes", exit_code=1)
     output = shell.run(f"{restore} --backup {dump} --yes")
+    assert shell.attempt(printed(output, "TABLE").replace("TABLE", "odrers")).returncode != 0
     shell.run(printed(output, "TABLE").replace("TABLE", "orders"))
     assert mysql.query("SELECT count(*) FROM orders") == rows
     mysql.query("DELETE FROM orders")

@@ -21,7 +21,7 @@ class Shell:
 
     def attempt(self, line: str) -> subprocess.CompletedProcess[str]:
         directory = os.fspath(self._directory)
-        command: list[Argument] = ["bash", "-eo", "pipefail", "-c", f'cd "$0"; PATH="$0:$PATH"; exec 2>&1; {line}']
+        command: list[Argument] = ["bash", "-e", "-c", f'cd "$0"; PATH="$0:$PATH"; exec 2>&1; {line}']
         result = attempt(*self._enter, *command, directory)
         print(f"$ {line}\n{result.stdout}")
         return result

@@ -46,6 +46,12 @@ fn unused_name(original: &Original<'_>) -> String {
     name
 }
 
+/// Returns a command that loads a dump only if it is whole. A pipe would exit with 0 after a dump that failed, and
+/// would commit the part that came before the failure.
+fn dump_and_load(dump: &str, load: &str, file: &str) -> String {
+    format!("(umask 077; trap 'rm -f {file}' EXIT; {dump} >{file} && {load} <{file})")
+}
+
 impl Restorer<'_, '_> {
     pub(super) async fn next_steps(
         &self,
@@ -162,12 +168,15 @@ impl Restorer<'_, '_> {
                 format!("{} {target}", self.exec_command(&primary, " -i", "mysql")),
             )
         };
+        let file = format!("{}.sql", plan.name);
+        let [one_table, all_tables] =
+            [one_table, all_tables].map(|dump| dump_and_load(&dump, &load, &file));
         let mut steps = vec![format!(
-            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name. Views on it, and the foreign keys of other tables to it, are not copied, so create those again.{placeholder}\n  {one_table} | {load}"
+            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name, and your current directory needs room for the dump. Views on it, and the foreign keys of other tables to it, are not copied, so create those again.{placeholder}\n  {one_table}"
         )];
         if !plan.has_replacement() {
             steps.push(format!(
-                "To make this data the database, stop its clients and replace its tables. That LOSES every later write to them; its backups and its guard stay.{placeholder}\n  {all_tables} | {load}"
+                "To make this data the database, stop its clients and replace its tables. That LOSES every later write to them; its backups and its guard stay.{placeholder}\n  {all_tables}"
             ));
         }
         steps
@@ -231,5 +240,27 @@ impl Restorer<'_, '_> {
             lines.push(self.command(original.name(), &self.options_for(&Target::Latest)));
         }
         Ok(lines)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::process::Command;
+
+    use super::*;
+
+    #[test]
+    fn dump_is_loaded_only_if_it_is_whole() {
+        let file = format!("firebreak-{:x}.sql", fastrand::u64(..));
+        for (dump, is_loaded) in [("echo rows", true), ("sh -c 'echo rows; exit 1'", false)] {
+            let output = Command::new("sh")
+                .args(["-c", &dump_and_load(dump, "cat", &file)])
+                .current_dir(std::env::temp_dir())
+                .output()
+                .unwrap();
+            assert_eq!(output.status.success(), is_loaded, "{dump}");
+            assert_eq!(output.stdout == b"rows\n", is_loaded, "{dump}");
+            assert!(!std::env::temp_dir().join(&file).exists(), "{dump}");
+        }
     }
 }
