@@ -101,7 +101,9 @@ impl DataLoss<'_> {
             return warnings;
         }
         if way.is_promised() {
-            warnings.push(format!("its volumes are kept, so {command} brings it back"));
+            warnings.push(format!(
+                "its volumes are kept, so {command} brings it back, if an administrator runs it"
+            ));
         }
         if let Some(doubt) = self.doubt(way, inventory) {
             warnings.push(format!("{command} may not get every write back, because {doubt}"));
@@ -125,14 +127,14 @@ impl DataLoss<'_> {
         let volumes = self.terminating_volumes(inventory);
         if !way.missing.is_empty() {
             lines.push(format!(
-                "{command} also needs what goes with it: {}; save that first",
+                "an administrator who runs {command} also needs what goes with it: {}; save that first",
                 list(&way.missing)
             ));
         } else if !volumes.is_empty() {
             lines.push("its disk stays, so save the PersistentVolume first, and create it again afterwards".to_owned());
         } else if !way.new_logins.is_empty() {
             lines.push(format!(
-                "after {command}, clients get a new password, unless you save {} first",
+                "if an administrator brings it back with {command}, clients get a new password, unless you save {} first",
                 list(&way.new_logins)
             ));
         } else {
@@ -155,14 +157,17 @@ impl DataLoss<'_> {
         names.sort();
         names.dedup();
         let names: Vec<String> = names.iter().map(String::as_str).map(shell_quote).collect();
-        let get = |objects: &str| format!("kubectl get --namespace {namespace} {objects} -o json");
+        let get = |objects: &str| {
+            format!("kubectl get --namespace {namespace} {objects} --ignore-not-found -o json")
+        };
         let mut read = get(&names.join(" "));
         // An account is of no use without its permissions.
         if needs().any(|need| need.kind == "ServiceAccount") {
-            read = format!("({read}; {})", get("roles,rolebindings"));
+            read = format!("{read} && {}", get("roles,rolebindings"));
         }
         let uid = self.group.identity().map_or("", |identity| &identity.uid);
         let file = saved_file(namespace, &self.group.name, uid);
-        format!("(umask 077; {read} | {DETACH} >{file})")
+        // A pipe from kubectl would exit with 0 if one object could not be read, and would overwrite an earlier file.
+        format!(r#"(umask 077; all=$({read}) && printf %s "$all" | {DETACH} >{file})"#)
     }
 }
