@@ -106,9 +106,11 @@ pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
 }
 
 fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
+    if !has_wal(evidence) {
+        return LogArchive::Off;
+    }
     match condition(evidence.value(), ARCHIVING) {
-        Some("False") if has_wal(evidence) => LogArchive::broken(ARCHIVE_FAILS),
-        _ if !archives_wal(evidence) => LogArchive::Off,
+        Some("False") => LogArchive::broken(ARCHIVE_FAILS),
         Some("True") => LogArchive::Working,
         Some(_) => LogArchive::unknown("its ContinuousArchiving condition is not True"),
         None => LogArchive::unknown("it has no ContinuousArchiving condition"),

@@ -57,6 +57,16 @@ fn ordinary_updates_of_a_resource_are_silent() {
 }
 
 #[test]
+fn plugin_archives_whatever_its_flag_says() {
+    let mut change = plugin("bucket", None);
+    change["spec"]["plugins"][0]["isWALArchiver"] = json!(false);
+    let world = cnpg();
+    assert_silent(&world.update("Cluster", "orders", &change));
+    let skip = annotated(json!({}), &json!({"cnpg.io/skipWalArchiving": "enabled"}));
+    assert_warned(&world.update("Cluster", "orders", &skip), "ends point-in-time recovery");
+}
+
+#[test]
 fn what_the_author_plainly_meant_is_admitted_with_a_warning() {
     let annotate = |key: &str, value: &str| {
         cnpg().update("Cluster", "orders", &annotated(json!({}), &json!({key: value})))

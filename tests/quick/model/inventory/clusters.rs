@@ -406,7 +406,9 @@ fn object_store_backups_are_looked_up_by_server_name() {
         "own": {"lastSuccessfulBackupTime": MORNING},
         "pg": {"lastSuccessfulBackupTime": "2026-11-24T09:00:00Z"}
     }});
-    let inventory = recorded(&to_objects(vec![db_object(CNPG, "Cluster", "pg", &spec), store]));
+    let mut cluster = db_object(CNPG, "Cluster", "pg", &spec);
+    cluster["status"] = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}]});
+    let inventory = recorded(&to_objects(vec![cluster, store]));
     assert_eq!(database(&inventory, "Cluster db/pg").backup, backup_at(MORNING));
 }
 
