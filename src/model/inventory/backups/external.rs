@@ -173,8 +173,8 @@ pub(in crate::model::inventory) fn add_to_operators(
     let tools = Tools::of(evidence.world, named, DataVolumes::of_operator(evidence), members);
     let facts = &mut database.backup_facts;
     let mut others = BackupFacts::starting(facts.since, &tools.restores());
-    let possible_dump =
-        tools.add_to(&mut others, attested_by_resource(evidence.resource), evidence.world);
+    let attested = attested_by_resource(evidence.resource, &facts.points);
+    let possible_dump = tools.add_to(&mut others, attested, evidence.world);
     facts.schedules.append(&mut others.schedules);
     // Without the resource, they may be those of an earlier database of its name.
     if evidence.resource.is_some() {
