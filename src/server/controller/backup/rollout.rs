@@ -1,4 +1,4 @@
-//! Holds back a ScheduledBackup while its Cluster restarts with the Barman Cloud plugin.
+//! Holds back a ScheduledBackup while its Cluster restarts with the Barman Cloud plugin, or is being restored.
 
 use std::collections::BTreeMap;
 use std::time::Duration;
@@ -9,6 +9,7 @@ use tokio::time::Instant;
 use super::steps::Step;
 use crate::backup::plugin_rollout;
 use crate::base::object::{Object, ObjectRef};
+use crate::run::restore::copy::RESTORED_FROM;
 
 /// Time for which a Cluster must stay ready. It is still ready for a moment after it is changed.
 const SETTLE_TIME: Duration = Duration::from_secs(20);
@@ -29,8 +30,13 @@ pub(super) struct Rollouts(BTreeMap<ObjectRef, Wait>);
 impl Rollouts {
     /// Whether the steps of a database have to wait.
     pub(super) fn delays(&mut self, database: &Object, steps: &[Step], now: Instant) -> bool {
-        let needs_plugin = |step: &Step| matches!(step, Step::Create(schedule) if plugin_rollout(database, schedule.value()));
-        if !steps.iter().any(needs_plugin) {
+        // `restore --new-database` gives it the schedules of the original as soon as it runs.
+        let is_restored = database.annotation(RESTORED_FROM).is_some();
+        let has_to_wait = |step: &Step| match step {
+            Step::Create(schedule) => is_restored || plugin_rollout(database, schedule.value()),
+            Step::Change(..) | Step::Remove(..) => false,
+        };
+        if !steps.iter().any(has_to_wait) {
             self.0.remove(database.reference());
             return false;
         }
@@ -79,5 +85,22 @@ mod tests {
         let mut broken = Rollouts::default();
         assert!(delays(&mut broken, "False", 0));
         assert!(!delays(&mut broken, "False", MAX_WAIT.as_secs()));
+    }
+
+    #[test]
+    fn new_database_of_a_restore_is_given_time_to_get_its_own_schedule() {
+        let object = |kind: &str, annotations: Value| {
+            Object::new(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": kind,
+                "metadata": {"annotations": annotations},
+                "status": {"conditions": [{"type": "Ready", "status": "True"}]}}))
+            .unwrap()
+        };
+        let steps = [Step::Create(object("ScheduledBackup", json!({})))];
+        let restored = object("Cluster", json!({RESTORED_FROM: "orders --to latest"}));
+        let start = Instant::now();
+        let mut rollouts = Rollouts::default();
+        assert!(!rollouts.delays(&object("Cluster", json!({})), &steps, start));
+        assert!(rollouts.delays(&restored, &steps, start));
+        assert!(!rollouts.delays(&restored, &steps, start + SETTLE_TIME));
     }
 }
