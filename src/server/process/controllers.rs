@@ -16,6 +16,7 @@ use crate::server::controller::run::{Scheduler, SuiteController};
 use crate::server::controller::run_bindings::RunBinder;
 use crate::server::controller::supervisor::Supervisor;
 use crate::server::controller::{backup, leader, ledger};
+use crate::server::webhook::denial_history::DenialHistory;
 
 /// Name of the leader election Lease.
 const LEASE_NAME: &str = "firebreak";
@@ -81,16 +82,23 @@ pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTa
 }
 
 /// Creates the scheduler of sanctioned experiments.
-pub(super) fn scheduler(config: &Config, deps: &ServerDeps) -> Arc<Scheduler> {
+pub(super) fn scheduler(
+    config: &Config,
+    deps: &ServerDeps,
+    history: Option<DenialHistory>,
+) -> Arc<Scheduler> {
     let client = deps.client.clone();
     let now = Arc::clone(&deps.now);
-    Arc::new(Scheduler::for_namespace(
-        client,
-        Arc::clone(&deps.outlook),
-        Arc::clone(&deps.store),
-        &config.namespace,
-        now,
-    ))
+    Arc::new(
+        Scheduler::for_namespace(
+            client,
+            Arc::clone(&deps.outlook),
+            Arc::clone(&deps.store),
+            &config.namespace,
+            now,
+        )
+        .with_history(history),
+    )
 }
 
 /// Returns the leader task that creates and reconciles ExperimentRuns.

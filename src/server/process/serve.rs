@@ -153,12 +153,12 @@ impl Server {
         let tls = Some(Arc::clone(&serving_cert));
         let injector = Injector::new(deps.client.clone(), &config.accounts);
         let injector = Arc::new(injector);
-        let scheduler = scheduler(config, &deps);
+        let history = (!config.history.denials.is_zero())
+            .then(|| DenialHistory::start(deps.client.clone(), &mut deps.tasks));
+        let scheduler = scheduler(config, &deps, history.clone());
         let auditor = auditor(config, &deps, &injector);
         let watch_task = Arc::clone(&scheduler);
         deps.tasks.push(Box::pin(async move { watch_task.run_monitor().await }));
-        let history = (!config.history.denials.is_zero())
-            .then(|| DenialHistory::start(deps.client.clone(), &mut deps.tasks));
         let announcements = Arc::default();
         let mut server = Self {
             webhook: Listener::bind(&config.listen.to_string(), tls, limits).context("listen")?,

@@ -51,7 +51,7 @@ impl DenialHistory {
         Self { sender, overflow }
     }
 
-    pub(super) fn add(&self, denial: DenialRecord) {
+    pub(crate) fn add(&self, denial: DenialRecord) {
         if self.sender.try_send(denial.bounded()).is_err() {
             self.overflow.fetch_add(1, Ordering::Relaxed);
         }

@@ -13,9 +13,11 @@ use crate::harness::balancer::Mode;
 use crate::harness::nodes::IGNORED_BY_KWOK;
 use crate::harness::webhook::{InProcessGuard, WebhookRegistration, with_max_timeouts};
 use crate::harness::{TestCluster, until};
+use crate::server::history::cli_json;
 use crate::support::guarded::GUARDED_NAMESPACE;
 use crate::support::operators::OPERATORS;
 use crate::support::runs::RunFixture;
+use crate::support::sandbox::ensure;
 
 /// Namespace of a primary that has standbys in the recorded cluster.
 const NAMESPACE: &str = "databases";
@@ -217,6 +219,14 @@ pub(crate) mod long {
             runs.create_run(GUARDED_NAMESPACE, name, name);
             runs.assert_outcome(name, outcome, reason);
         }
+        until("only the denied run is among the denials", || {
+            let report =
+                cli_json(cluster, &["denials", "--policy=strict", "--reason=MinHealthyBreached"]);
+            let denials = report["denials"].as_array().into_iter().flatten();
+            let of_runs = denials.filter(|denial| denial["kind"] == "SanctionedExperiment");
+            let names: Vec<_> = of_runs.map(|denial| &denial["name"]).collect();
+            ensure(names == ["other"], &report)
+        });
         drop(registered);
         drop(database);
         cluster.kubectl(&["delete", "exemption,blastradiuspolicy", "strict"]).succeeds();

@@ -30,7 +30,7 @@ fn cli(cluster: &TestCluster, arguments: &[&str]) -> (Option<i32>, String, Strin
     firebreak(&[arguments, &[&live]].concat())
 }
 
-fn cli_json(cluster: &TestCluster, arguments: &[&str]) -> Value {
+pub(crate) fn cli_json(cluster: &TestCluster, arguments: &[&str]) -> Value {
     let (code, out, err) = cli(cluster, &[arguments, &["--format=json"]].concat());
     assert_eq!(code, Some(0), "{err}");
     serde_json::from_str(&out).unwrap()

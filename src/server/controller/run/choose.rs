@@ -1,6 +1,7 @@
 //! Target selection: chooses the members to hit, builds the chaos object, and checks that it would
 //! be admitted.
 
+use super::denials::RunDenials;
 use super::native_fault::NativeFault;
 use super::policy_recheck::policy_set_hash;
 use super::{changes, evidence, native, removal};
@@ -11,7 +12,7 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::stored_runs::LoadedRun;
-use crate::guard::judge::judge;
+use crate::guard::judge::{Decision, judge};
 use crate::guard::policy::Enforcement;
 use crate::model::inventory::GroupId;
 use crate::run::observed::{
@@ -30,6 +31,7 @@ pub(super) struct SelectionContext<'a> {
     pub(super) group: GroupId,
     pub(super) now: jiff::Timestamp,
     pub(super) account: &'a str,
+    pub(super) denials: &'a RunDenials,
 }
 
 /// Chooses the targets of a run, and checks with dry runs that the fault would be admitted.
@@ -46,6 +48,7 @@ pub(super) async fn choose(
     // The target or the policy may have appeared since the run was pending.
     if let Some(policy) = super::approval::lacks_second_person(loaded, context.view) {
         let message = format!("policy {policy} requires approval by a second person");
+        context.denials.record_refusal(loaded, &policy, &message, context.now);
         return Err(TargetingError { reason: TargetingErrorReason::Denied, message });
     }
     let fence = format!("{:032x}", fastrand::u128(..));
@@ -80,7 +83,16 @@ pub(super) async fn choose(
         if desired.is("batch", "Job") {
             check_policies(&members, Some(&desired), loaded, context)?;
         }
-        (Vec::new(), Some(dry_run_create(client, &desired).await?))
+        let admitted = dry_run_create(client, &desired).await;
+        if admitted.as_ref().is_err_and(|error| error.reason == TargetingErrorReason::Denied) {
+            // The answer of the API server has only a text, and may be that of another webhook.
+            let request = Request::create(desired, User::named(context.account));
+            let verdict = judge(inventory, &context.view.policies, &request, context.now);
+            if verdict.decision == Decision::Deny {
+                context.denials.record(loaded, &verdict.violations, context.now);
+            }
+        }
+        (Vec::new(), Some(admitted?))
     };
     Ok(SelectedTargets {
         endpoints: evidence::reachable_endpoints(client, object.as_ref(), &members).await,
@@ -203,6 +215,7 @@ fn check_policies(
         (None, Some(fault)) => fault.violations(inventory, policies, context.now),
         (None, None) => Vec::new(),
     };
+    context.denials.record(loaded, &violations, context.now);
     let denying = violations
         .iter()
         .filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());

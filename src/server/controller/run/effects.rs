@@ -60,7 +60,7 @@ impl Scheduler {
             RunEffect::Reserve => {
                 let now = (self.now)();
                 let view = self.views.view(now);
-                Ok(self.reservations.reserve(loaded, &view, now).await?)
+                Ok(self.reservations.reserve(loaded, &view, &self.denials, now).await?)
             }
             RunEffect::Release => Ok(self.reservations.release(loaded).await?),
             RunEffect::Create(object) => self.create(object).await,

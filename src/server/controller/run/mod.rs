@@ -61,6 +61,7 @@ mod backup_manual;
 pub(crate) mod changes;
 mod removal;
 mod measure;
+mod denials;
 mod metrics;
 
 use std::sync::{Arc, OnceLock};
@@ -79,6 +80,7 @@ use crate::cluster::k8s::events::OnceEmitter;
 use crate::cluster::k8s::ledger_store::LedgerStore;
 use crate::cluster::k8s::view::ViewSource;
 use crate::server::probes::Prober;
+use crate::server::webhook::denial_history::DenialHistory;
 use crate::server::webhook::exemption_usage::ExemptionUsage;
 use reconcile::UnackedWrites;
 use reservation::RunReservations;
@@ -99,6 +101,7 @@ pub struct Scheduler {
     client: DynamicClient,
     views: Arc<dyn ViewSource>,
     reservations: RunReservations,
+    denials: denials::RunDenials,
     /// Permanent error from requesting a backup, by run.
     backup_errors: RunErrors,
     /// Error of the last attempt to reserve victims or inject a fault, by run.
@@ -147,6 +150,7 @@ impl Scheduler {
         Self {
             prober: Prober::new(client.clone(), Arc::clone(&now)),
             reservations: RunReservations::new(store, &account),
+            denials: denials::RunDenials::default(),
             backup_errors: RunErrors::default(),
             last_failure: RunErrors::default(),
             unacked_writes: UnackedWrites::default(),
@@ -162,6 +166,11 @@ impl Scheduler {
             recovery_samples: recovery::RecoverySamples::default(),
             exemption_usage: OnceLock::new(),
         }
+    }
+
+    /// Also stores the runs that a policy denies in `history`.
+    pub(crate) fn with_history(self, history: Option<DenialHistory>) -> Self {
+        Self { denials: denials::RunDenials(history), ..self }
     }
 
     /// Runs the leader's control loops until cancelled.

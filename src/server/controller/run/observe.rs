@@ -334,8 +334,13 @@ impl Scheduler {
         if status.phase != RunPhase::Reserving || status.pinned.is_some() {
             return None;
         }
-        let context =
-            SelectionContext { view, group: group?, now: (self.now)(), account: &self.account };
+        let context = SelectionContext {
+            view,
+            group: group?,
+            now: (self.now)(),
+            account: &self.account,
+            denials: &self.denials,
+        };
         let group = view.inventory.group(context.group);
         let subject = Box::pin(self.with_writer_of_proxy(loaded, group, subject.value()?)).await;
         Some(choose::choose(&self.client, loaded, &subject, context).await)

@@ -9,6 +9,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use tokio::time::{Instant, timeout};
 
+use super::denials::RunDenials;
 use super::native::stand_in;
 use super::native_fault::NativeFault;
 use super::run_errors::RunErrors;
@@ -106,6 +107,7 @@ impl RunReservations {
         &self,
         loaded: &LoadedRun,
         view: &View,
+        history: &RunDenials,
         now: Timestamp,
     ) -> Result<(), StoreError> {
         let Some(object) = ledger_object(loaded) else {
@@ -139,6 +141,7 @@ impl RunReservations {
         if denying.all(|it| ReasonCode::TRANSIENT.contains(&it.code())) {
             return Err(StoreError::Failed(messages.join("; ")));
         }
+        history.record(loaded, &verdict.violations, now);
         self.denials.record(&loaded.run.uid, messages.join("; "));
         Ok(())
     }
