@@ -62,13 +62,19 @@ pub(crate) fn preflight_summary(checks: &[CheckStatus]) -> String {
     if unchecked.is_empty() {
         return ALL_PASSED.to_owned();
     }
-    let names: Vec<&str> = unchecked.iter().map(|check| check.name.as_str()).collect();
-    format!(
-        "pre-flight checks: {} passed, {} not checked ({})",
-        passed.len(),
-        names.len(),
-        names.join(", ")
-    )
+    let subjects: Vec<&str> = unchecked.iter().map(|check| subject_of(&check.name)).collect();
+    format!("pre-flight checks: {} passed; not checked: {}", passed.len(), subjects.join(", "))
+}
+
+/// Says what a check looks at. Its name is that of the problem, which would read as a finding.
+fn subject_of(check: &str) -> &str {
+    match check {
+        "NoPrimary" => "whether there is a primary",
+        "SplitBrain" => "whether there are two primaries",
+        "Lagging" => "replication lag",
+        "Unhealthy" => "health beyond readiness",
+        other => other,
+    }
 }
 
 /// Whether an entry of `status.checks` is a remark on the outcome instead of a check.

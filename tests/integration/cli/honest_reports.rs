@@ -49,7 +49,7 @@ fn checks_are_titled_as_preflight_and_what_was_not_reported_is_not_checked() {
     let expected = [
         "| NotReady | Passed | 3 of 3 members are ready |",
         "| Lagging | Not checked | replication lag is not reported |",
-        "pre-flight checks: 7 passed, 1 not checked (Lagging)",
+        "pre-flight checks: 7 passed; not checked: replication lag",
     ];
     assert_output(&report(RUNS, FAILED, "markdown"), 0, &expected);
 }

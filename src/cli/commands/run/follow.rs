@@ -457,7 +457,7 @@ mod tests {
             "Preflight for 20s: all pre-flight checks passed; waiting for them to stay stable";
         assert_eq!(line(&checks), expected);
         checks.push(check_status_json("Lagging", "Good", "replication lag is not reported"));
-        assert!(line(&checks).contains("1 passed, 1 not checked (Lagging); waiting"));
+        assert!(line(&checks).contains("1 passed; not checked: replication lag; waiting"));
         checks.push(check_status_json("Probe:web", "Waiting", "\u{1b}[2J\nPassed"));
         assert_eq!(line(&checks), "Preflight for 20s: Probe:web: \\u{1b}[2J\\u{a}Passed");
     }
