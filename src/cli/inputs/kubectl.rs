@@ -6,21 +6,60 @@ use crate::operators::DatabaseOperator;
 
 /// The flags that select a cluster, each after a space.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct ClusterFlags(String);
+pub(crate) struct ClusterFlags {
+    live: String,
+    /// The flags that select the files which were read in place of a cluster.
+    world: String,
+}
+
+/// The commands in a fix that files cannot answer, or that follow a step which has changed the cluster.
+const LIVE_COMMANDS: [&str; 5] = ["backups", "init backup-defaults", "plan", "status", "undelete"];
 
 impl ClusterFlags {
-    pub(crate) const NONE: &'static Self = &Self(String::new());
+    pub(crate) const NONE: &'static Self = &Self { live: String::new(), world: String::new() };
 
     pub(crate) fn of(live: &LiveClusterArgs) -> Self {
         let file = live.kubeconfig.iter().map(|path| ("kubeconfig", path.to_string_lossy()));
         let context = live.context.iter().filter(|name| !name.is_empty());
         let flags = file.chain(context.map(|name| ("context", name.into())));
-        Self(
-            flags
-                .map(|(flag, value)| format!(" --{flag} {}", shell_quote(&value)))
-                .collect::<Vec<_>>()
-                .concat(),
-        )
+        let flags: Vec<String> =
+            flags.map(|(flag, value)| format!(" --{flag} {}", shell_quote(&value))).collect();
+        Self { live: flags.concat(), world: String::new() }
+    }
+
+    pub(crate) fn of_world(paths: &[String]) -> Self {
+        let flags: Vec<String> =
+            paths.iter().map(|path| format!(" --world {}", shell_quote(path))).collect();
+        Self { live: String::new(), world: flags.concat() }
+    }
+
+    /// Adds the flags to each firebreak command between backticks in the steps of a fix.
+    pub(crate) fn add_to_steps(&self, steps: &mut [String]) {
+        let mut has_explained_context = false;
+        for step in steps {
+            let mut parts: Vec<String> = step.split('`').map(str::to_owned).collect();
+            let mut has_placeholder = false;
+            for code in parts.iter_mut().skip(1).step_by(2) {
+                let Some(arguments) = code.strip_prefix("firebreak ") else { continue };
+                let flags = if self.world.is_empty() {
+                    &self.live
+                } else if LIVE_COMMANDS.iter().any(|name| arguments.starts_with(name)) {
+                    // The current context may be any other cluster.
+                    has_placeholder = true;
+                    " --context CONTEXT"
+                } else {
+                    &self.world
+                };
+                if !flags.is_empty() && !code.contains(" --world ") {
+                    *code = format!("{}{flags}", code.trim_end_matches(" --context"));
+                }
+            }
+            *step = parts.join("`");
+            if has_placeholder && !has_explained_context {
+                step.push_str("; CONTEXT is the live cluster that the files describe");
+                has_explained_context = true;
+            }
+        }
     }
 
     /// Adds the flags to each call of kubectl or `firebreak stop` in a command. Other text is returned as it is.
@@ -32,13 +71,51 @@ impl ClusterFlags {
         let Some((program, rest)) = program.map(|name| command.split_at(name.len())) else {
             return command.to_owned();
         };
-        let flags = &self.0;
+        let flags = &self.live;
         format!("{program}{flags}{}", rest.replace(" && kubectl ", &format!(" && kubectl{flags} ")))
     }
 }
 
 impl std::fmt::Display for ClusterFlags {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.0)
+        f.write_str(&self.live)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn steps_with(flags: &ClusterFlags) -> [String; 3] {
+        let mut steps = [
+            "set `spec.instances`, and run `firebreak databases shop/orders`",
+            "run `firebreak plan --backup --context`",
+            "run `firebreak undelete shop/orders`",
+        ]
+        .map(str::to_owned);
+        flags.add_to_steps(&mut steps);
+        steps
+    }
+
+    #[test]
+    fn commands_of_a_fix_address_what_was_read() {
+        assert_eq!(steps_with(ClusterFlags::NONE)[1], "run `firebreak plan --backup --context`");
+        let named = ClusterFlags { live: " --context prod".to_owned(), world: String::new() };
+        assert_eq!(
+            steps_with(&named),
+            [
+                "set `spec.instances`, and run `firebreak databases shop/orders --context prod`",
+                "run `firebreak plan --backup --context prod`",
+                "run `firebreak undelete shop/orders --context prod`",
+            ]
+        );
+        assert_eq!(
+            steps_with(&ClusterFlags::of_world(&["my files".to_owned()])),
+            [
+                "set `spec.instances`, and run `firebreak databases shop/orders --world 'my files'`",
+                "run `firebreak plan --backup --context CONTEXT`; CONTEXT is the live cluster that the files describe",
+                "run `firebreak undelete shop/orders --context CONTEXT`",
+            ]
+        );
     }
 }

@@ -82,7 +82,12 @@ impl RisksArgs {
             }
             input.policies = self.drain_policies(&overrides, &input)?;
         }
-        Ok(RiskInput { flags: ClusterFlags::of(&self.cluster.live), ..input })
+        let flags = if is_world {
+            ClusterFlags::of_world(&self.cluster.world)
+        } else {
+            ClusterFlags::of(&self.cluster.live)
+        };
+        Ok(RiskInput { flags, ..input })
     }
 
     fn drain_policies(

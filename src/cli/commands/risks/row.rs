@@ -77,7 +77,8 @@ impl Row<'_> {
 
     /// Returns the fix after a label: on the same line, or as a numbered list if it has several steps.
     pub(super) fn fix_lines(&self, label: &str) -> Vec<String> {
-        let steps = self.finding.steps_for(self.group);
+        let mut steps = self.finding.steps_for(self.group);
+        self.flags.add_to_steps(&mut steps);
         if let [only] = steps.as_slice() {
             return vec![format!("{label}: {only}")];
         }
