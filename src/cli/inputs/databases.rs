@@ -88,6 +88,16 @@ impl BackupContextSource {
         defaults: &Defaults,
         inspect: InspectFn<T>,
     ) -> anyhow::Result<Vec<T>> {
+        self.inspect_with(subjects, defaults, inspect)
+    }
+
+    /// Like [`Self::inspect_all`], for a closure.
+    pub(super) fn inspect_with<T>(
+        &self,
+        subjects: &[InputRequest],
+        defaults: &Defaults,
+        inspect: impl Fn(&DatabaseQuery<'_>) -> Option<T>,
+    ) -> anyhow::Result<Vec<T>> {
         match self {
             Self::Files(lookup) => Ok(inspect_offline(subjects, defaults, lookup, inspect)),
             Self::Cluster(live, cache) => live.with_client(async |client| {
@@ -111,7 +121,7 @@ fn inspect_offline<T>(
     subjects: &[InputRequest],
     defaults: &Defaults,
     lookup: &ManifestLookup,
-    inspect: InspectFn<T>,
+    inspect: impl Fn(&DatabaseQuery<'_>) -> Option<T>,
 ) -> Vec<T> {
     let results = subjects.iter().filter_map(|subject| {
         let schema = lookup

@@ -311,6 +311,15 @@ impl LoadedInputs {
         rules: &ActivePolicies,
         inspect: InspectFn<T>,
     ) -> anyhow::Result<Vec<T>> {
+        self.inspect_databases_with(rules, inspect)
+    }
+
+    /// Like [`Self::inspect_databases`], for a closure.
+    pub(crate) fn inspect_databases_with<T>(
+        &mut self,
+        rules: &ActivePolicies,
+        inspect: impl Fn(&databases::DatabaseQuery<'_>) -> Option<T>,
+    ) -> anyhow::Result<Vec<T>> {
         let defaults = rules.backup_defaults()?;
         if let BackupContextSource::Files(lookup) = &mut self.sight {
             for object in &rules.defaults {
@@ -322,7 +331,7 @@ impl LoadedInputs {
             .filter_map(|it| it.request.object.as_ref())
             .any(|it| database_kind(it).is_some());
         if has_databases {
-            self.sight.inspect_all(&self.subjects, &defaults, inspect)
+            self.sight.inspect_with(&self.subjects, &defaults, inspect)
         } else {
             Ok(Vec::new())
         }

@@ -15,6 +15,7 @@ use crate::backup::{self, Defaults};
 use crate::base::object::Object;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
+use crate::operators::BackupPlugin;
 
 pub use crate::compat::cli_paths::cli_inputs_policies::*;
 
@@ -76,6 +77,8 @@ pub struct PolicyOverride {
     defaults: Option<Vec<Object>>,
     /// DatabaseProfiles, which are used in addition to those of the cluster.
     profiles: Vec<Object>,
+    /// The stores of backup plugins, which the draft of BackupDefaults has beside them.
+    pub(crate) stores: Vec<Object>,
     /// Objects that apply besides whichever policies are chosen.
     pub(super) added: Vec<Object>,
     /// The edition whose built-in policies always apply. All others then add to them.
@@ -113,6 +116,11 @@ impl PolicyOverride {
             bail!("no BlastRadiusPolicy in {}, expected at least one", paths.join(", "));
         }
         Ok(Self {
+            stores: objects
+                .iter()
+                .filter(|object| BackupPlugin::is_store(&object.reference().kind))
+                .cloned()
+                .collect(),
             named: objects.into_iter().filter(is_policy_kind).collect(),
             defaults: (!defaults.is_empty()).then_some(defaults),
             profiles,

@@ -112,6 +112,36 @@ fn initial_backup_defaults_are_valid_and_name_the_keys_of_each_operator() {
 }
 
 #[test]
+fn offer_for_a_draft_applies_its_object_store_first() {
+    let dir = world();
+    let cluster = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
+        "metadata": {"name": "bare", "namespace": "db", "uid": "u-bare"}, "spec": {"instances": 1}});
+    let plugin = json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": "barman-cloud",
+        "namespace": "cnpg-system", "labels": {"cnpg.io/pluginName": "barman-cloud.cloudnative-pg.io"}}});
+    dir.add("bare.json", &cluster.to_string());
+    dir.add("world/plugin.json", &plugin.to_string());
+    let draft =
+        dir.run(&["init", "backup-defaults", "orders", "--world=world", "--bucket=backups"]);
+    dir.add("draft.yaml", &draft.out);
+    let commands = || {
+        let plan = [
+            "plan",
+            "--backup",
+            "bare.json",
+            "--world=world",
+            "--backup-defaults=draft.yaml",
+            "-o=json",
+        ];
+        let report = dir.run(&plan).json();
+        let first = report["results"][0]["commands"][0].as_str();
+        first.unwrap_or_else(|| panic!("{report}")).to_owned()
+    };
+    assert!(commands().contains("kind: ObjectStore"));
+    dir.add("world/applied.yaml", &draft.out);
+    assert!(commands().starts_with("kubectl patch"));
+}
+
+#[test]
 fn initial_backup_defaults_name_what_the_test_of_the_storage_needs() {
     const SECRET_STEP: &str = "backups.secrets";
     const PORT_STEP: &str = "networkPolicy.egressPorts";

@@ -1,5 +1,6 @@
 //! `firebreak plan`: shows what an experiment would hit, without evaluating policies.
 
+mod drafted_stores;
 pub mod offers;
 pub mod report;
 
@@ -44,7 +45,7 @@ pub struct PlanArgs {
     #[arg(long)]
     backup: bool,
     /// Files or directories with the BackupDefaults to use for --backup, instead of those in the
-    /// world or the live cluster. Policies in them are ignored
+    /// world or the live cluster, and any ObjectStores that they need. Policies in them are ignored
     #[arg(long, visible_alias = "policy", value_name = "PATH", requires = "backup")]
     backup_defaults: Vec<String>,
     /// The project's policy files, of which only the DatabaseProfiles matter here.
@@ -141,7 +142,9 @@ impl PlanArgs {
             if let Some(namespace) = &self.selected_namespace {
                 loaded.subjects.retain(|subject| subject.request.target.namespace == *namespace);
             }
-            offers.extend(loaded.inspect_databases(&rules, offers::offer)?);
+            offers.extend(loaded.inspect_databases_with(&rules, |query| {
+                offers::offer_with_stores(query, &overrides.stores)
+            })?);
         }
         let loaded = clusters.swap_remove(0).loaded;
         let flags = crate::cli::inputs::kubectl::ClusterFlags::of(&self.inputs.meant.live);

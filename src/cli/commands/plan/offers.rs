@@ -10,7 +10,10 @@ use std::io::Write;
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use crate::backup::{self, BackupSkipReason, ClusterLookup, Companions, merge_patch};
+use super::drafted_stores::WithStores;
+use crate::backup::{
+    self, BackupSkipReason, ClusterLookup, Companions, InjectionContext, merge_patch,
+};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
@@ -84,15 +87,33 @@ impl DatabaseOffer {
 /// Returns the offer for a database, or `None` if the object is not a database.
 #[must_use]
 pub fn offer(query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
+    offer_with_stores(query, &[])
+}
+
+/// Like [`offer`], with the stores that were given beside the BackupDefaults.
+pub(super) fn offer_with_stores(
+    query: &DatabaseQuery<'_>,
+    stores: &[Object],
+) -> Option<DatabaseOffer> {
     let object = query.subject.request.object.as_ref()?;
-    let mut result = build_offer(object, query)?;
+    let cluster = WithStores::new(query.known.around, stores, &object.reference().namespace);
+    let context = InjectionContext { around: &cluster, ..*query.known };
+    let mut result = build_offer(object, query, &context)?;
+    if result.patch.is_some() {
+        // A database that names a missing store cannot archive its log, and fills its disk.
+        let stores = cluster.missing.iter().map(|store| apply_command(store.value()));
+        result.commands.splice(0..0, stores);
+    }
     result.assumed = query.assumptions();
     Some(result)
 }
 
-fn build_offer(object: &Object, query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
+fn build_offer(
+    object: &Object,
+    query: &DatabaseQuery<'_>,
+    context: &InjectionContext<'_>,
+) -> Option<DatabaseOffer> {
     let defaults = query.defaults;
-    let context = query.known;
     let kind = database_kind(object)?;
     let offer = backup::offer(object, defaults, context);
     let skip = offer.injection.left.as_ref();
@@ -175,10 +196,12 @@ fn commands(
         ));
     }
     // A running firebreak may have created them by then.
-    commands.extend(companions.iter().map(|object| {
-        format!("kubectl apply --server-side --filename - <<'EOF'\n{}\nEOF", to_yaml(object))
-    }));
+    commands.extend(companions.iter().map(apply_command));
     commands
+}
+
+fn apply_command(object: &Value) -> String {
+    format!("kubectl apply --server-side --filename - <<'EOF'\n{}\nEOF", to_yaml(object))
 }
 
 fn to_yaml(value: &Value) -> String {
