@@ -34,6 +34,9 @@ fn each_class_of_name_is_explained() {
         ),
         ("Audit", &["Audit is a value of a field.", "`BlastRadiusPolicy.spec.enforcement`: "]),
         ("WithHealthyStandby", &["`BlastRadiusPolicy.spec.limits.database.primary`: "]),
+        ("recorded", &["reports a success", "What to do: "]),
+        ("lost with", &["LOST WITH is a column", "The smallest loss"]),
+        ("Healthy", &["Every member is ready", "limits.database.state`: "]),
         ("image.tag", &["is a value of the Helm chart."]),
         ("FIREBREAK_LISTEN", &["listen is a setting of the server."]),
         (
@@ -78,6 +81,30 @@ fn every_topic_lists_its_names() {
         let listed = explain(&[topic, "-o=json"]).json();
         let first = listed["entries"][0]["name"].as_str().unwrap();
         assert_output(&explain(&[topic]), 0, &[first]);
+    }
+}
+
+#[test]
+fn every_column_is_explained() {
+    let listed = explain(&["columns", "-o=json"]).json();
+    let entries = listed["entries"].as_array().unwrap();
+    let array = Regex::new(r#"\[(\s*"[A-Z][A-Z /]+",?)+\s*\]"#).unwrap();
+    for file in [
+        "backups/text.rs",
+        "backups/deleted.rs",
+        "backups/volumes_text.rs",
+        "databases/text.rs",
+        "denials.rs",
+        "status/chaos.rs",
+        "status/paused.rs",
+        "status/table.rs",
+    ] {
+        let text = source(&format!("src/cli/commands/{file}")).text;
+        let headers: Vec<&str> = array.find_iter(&text).map(|found| found.as_str()).collect();
+        assert!(!headers.is_empty(), "{file}");
+        for column in headers.iter().flat_map(|header| header.split('"').skip(1).step_by(2)) {
+            assert!(entries.iter().any(|entry| entry["name"] == column), "{file}: {column}");
+        }
     }
 }
 

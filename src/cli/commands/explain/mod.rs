@@ -72,7 +72,7 @@ impl Entry {
     fn explains(&self, name: &str) -> bool {
         self.names().any(|own| {
             let is_instance =
-                own.strip_suffix("REASON").is_some_and(|start| name.starts_with(start));
+                own.contains(".REASON") && name.starts_with(own.trim_end_matches("REASON"));
             is_instance || own.eq_ignore_ascii_case(name)
         })
     }
@@ -131,19 +131,24 @@ impl ExplainArgs {
 
 /// Returns everything that has this name. `BackupStale`, for example, is a denial reason, a finding and a reason of a run.
 fn find(name: &str, all: Vec<Entry>) -> anyhow::Result<Vec<Entry>> {
-    let (mut found, others): (Vec<Entry>, Vec<Entry>) =
+    let (found, others): (Vec<Entry>, Vec<Entry>) =
         all.into_iter().partition(|entry| entry.explains(name));
+    // Columns are named with everyday words, and must not hide a field or a value of that name.
+    let (columns, mut found): (Vec<Entry>, Vec<Entry>) =
+        found.into_iter().partition(|entry| entry.topic == pages::COLUMNS);
     // `postgresql` is Zalando's kind too, but is mostly printed as an engine.
     found.sort_by_key(|entry| entry.name != name);
     if found.iter().all(|entry| entry.names().all(|own| own != name)) {
         found.splice(0..0, fields::value(name));
     }
-    if found.is_empty() {
+    if found.is_empty() && columns.is_empty() {
         found = fields::find(name)?;
     } else if found.iter().all(|entry| entry.topic == pages::PROJECT_KEYS) {
-        // Too many fields of that name are no reason to hide the key.
+        // Too many fields of that name are no reason to hide the key or the column.
         found.extend(fields::find(name).unwrap_or_default());
     }
+    found.extend(columns);
+    found.sort_by_key(|entry| entry.topic != pages::COLUMNS || entry.name != name);
     if !found.is_empty() {
         return Ok(found);
     }

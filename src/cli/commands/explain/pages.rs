@@ -11,6 +11,8 @@ const REASONS: Topic = Topic { plural: "reasons", noun: "the reason of a denial"
 const RESULTS: Topic = Topic { plural: "results", noun: "a result in a report for CI" };
 const ALERTS: Topic = Topic { plural: "alerts", noun: "an alert" };
 const METRICS: Topic = Topic { plural: "metrics", noun: "a metric" };
+pub(super) const COLUMNS: Topic =
+    Topic { plural: "columns", noun: "a column of a table, or a value in one" };
 pub(super) const PROJECT_KEYS: Topic =
     Topic { plural: "project-keys", noun: "a key of the project file, .firebreak.yaml" };
 
@@ -36,7 +38,7 @@ macro_rules! page {
     };
 }
 
-const PAGES: [Page; 9] = [
+const PAGES: [Page; 10] = [
     page!("denial-reasons.md", sections, REASONS),
     page!("findings.md", rows, Topic { plural: "findings", noun: "a finding of `risks`" }),
     page!(
@@ -50,6 +52,7 @@ const PAGES: [Page; 9] = [
         rows,
         Topic { plural: "annotations", noun: "an annotation or a label" }
     ),
+    page!("columns.md", rows, COLUMNS),
     page!("metrics.md", rows, METRICS),
     page!("chart-values.md", rows, Topic { plural: "values", noun: "a value of the Helm chart" }),
     page!("configuration.md", rows, Topic { plural: "settings", noun: "a setting of the server" }),
