@@ -224,6 +224,8 @@ pub(super) fn is_litmus_image(image: &str) -> bool {
     let name_at = image.rfind('/').map_or(0, |slash| slash.saturating_add(1));
     let (path, name) = image.split_at_checked(name_at).unwrap_or((image, ""));
     let name = name.split([':', '@']).next().unwrap_or_default();
+    // An image without a registry is on Docker Hub.
+    let path = path.strip_prefix("docker.io/").filter(|owner| !owner.contains('.')).unwrap_or(path);
     let untagged = format!("{path}{name}");
     IMAGES.contains(&untagged.as_str())
 }
@@ -340,6 +342,8 @@ mod tests {
     #[test]
     fn third_party_image_is_not_a_litmus_image() {
         assert!(is_litmus_image("litmuschaos/go-runner@sha256:0"));
+        assert!(is_litmus_image("docker.io/litmuschaos/go-runner:3.31.0"));
+        assert!(!is_litmus_image("docker.io/litmuschaos.docker.scarf.sh/litmuschaos/go-runner"));
         assert!(!is_litmus_image("evil.io/litmuschaos/go-runner:latest"));
         assert!(!is_litmus_image("litmuschaos/go-runner-x"));
     }
