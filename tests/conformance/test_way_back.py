@@ -10,7 +10,7 @@ import yaml
 
 from conformance.cluster import CLOUDNATIVE_PG, Cluster
 from conformance.drills.undelete.command import kill_after_first_write
-from harness.advice import Shell
+from harness.advice import COMMAND, Shell
 from harness.node import Node, Object
 from harness.system import REPOSITORY, until
 
@@ -134,9 +134,15 @@ def test_pooler_that_a_denied_deletion_took_comes_back(shop: Database, shell: Sh
 def test_saved_secret_keeps_every_key(shop: Database, shell: Shell) -> None:
     acknowledged = shop.wait_for_writes()
     old_login = shop.login()
+    denial = shell.run("kubectl delete namespace way-back", exit_code=1)
     shell.delete_as_advised("kubectl delete namespace way-back")
-    # A user who wants to keep the password looks at the plan first.
-    shell.follow(shell.run("firebreak undelete way-back/shop --dry-run"), "kubectl")
+    shell.run("kubectl wait --for=delete namespace/way-back --timeout=5m")
+    # A second call, as from the shell's history, must not replace the file.
+    [save] = (command for command in COMMAND.findall(denial) if "umask" in command)
+    shell.run(save, exit_code=1)
+    refusal = shell.run("firebreak undelete way-back/shop --yes", exit_code=1)
+    assert "You have saved the old password" in refusal
+    shell.follow(refusal, "kubectl")
     assert "password will change" not in shell.undelete_as_advised("way-back/shop")
     shop.start_application()
     shop.wait_for_writes()

@@ -31,7 +31,7 @@ use crate::model::inventory::{
 use crate::operators::DatabaseOperator;
 pub(crate) use advice::{annotate, annotate_object, helm_rollback};
 pub(crate) use describe::{name_list, subject};
-pub(crate) use promise::saved_file;
+pub(crate) use promise::{saved_file, saved_file_name};
 pub(crate) use removal::orphans;
 pub(crate) use verdict::backup_gap;
 pub(crate) use writes::ordinals;

@@ -11,10 +11,15 @@ const DETACH: &str = r#"kubectl patch --local -f - --type merge -p '{"metadata":
 
 /// Returns the name of the file into which a user saves what a database needs besides its volumes. It has the start
 /// of the database's UID, so that a successor of the same name does not overwrite the saved passwords.
-pub(crate) fn saved_file(namespace: &str, name: &str, uid: &str) -> String {
+pub(crate) fn saved_file_name(namespace: &str, name: &str, uid: &str) -> String {
     let start: String = uid.chars().take(8).collect();
     let parts = [namespace, name, &start, "saved.json"];
-    shell_quote(&parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("."))
+    parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(".")
+}
+
+/// Returns that name as a word of a shell command.
+pub(crate) fn saved_file(namespace: &str, name: &str, uid: &str) -> String {
+    shell_quote(&saved_file_name(namespace, name, uid))
 }
 
 fn list(needs: &[Need]) -> String {
@@ -157,9 +162,7 @@ impl DataLoss<'_> {
         names.sort();
         names.dedup();
         let names: Vec<String> = names.iter().map(String::as_str).map(shell_quote).collect();
-        let get = |objects: &str| {
-            format!("kubectl get --namespace {namespace} {objects} --ignore-not-found -o json")
-        };
+        let get = |objects: &str| format!("kubectl get --namespace {namespace} {objects} -o json");
         let mut read = get(&names.join(" "));
         // An account is of no use without its permissions.
         if needs().any(|need| need.kind == "ServiceAccount") {
@@ -167,7 +170,8 @@ impl DataLoss<'_> {
         }
         let uid = self.group.identity().map_or("", |identity| &identity.uid);
         let file = saved_file(namespace, &self.group.name, uid);
-        // A pipe from kubectl would exit with 0 if one object could not be read, and would overwrite an earlier file.
+        // A pipe from kubectl would exit with 0 if an object is forbidden or already gone, and would overwrite an earlier
+        // file that has it.
         format!(r#"(umask 077; all=$({read}) && printf %s "$all" | {DETACH} >{file})"#)
     }
 }

@@ -1,5 +1,7 @@
 //! What the user has to do before a database can come back. All of it is named before anything is changed.
 
+use std::path::Path;
+
 use std::collections::BTreeSet;
 
 use anyhow::bail;
@@ -13,7 +15,7 @@ use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
 use crate::cluster::k8s::dynamic::with_timeout;
-use crate::guard::deletion::saved_file;
+use crate::guard::deletion::{saved_file, saved_file_name};
 use crate::model::inventory::{EngineFacts, Need, Purpose};
 use crate::operators::DatabaseOperator;
 
@@ -124,6 +126,19 @@ impl Undeleter<'_, '_> {
         let record = plan.record;
         if !plan.new_logins.is_empty() {
             self.say(&self.how_to_keep_logins(plan).await?.join("\n"))?;
+        }
+        // Without --yes, the question leaves the time to create the Secrets.
+        let file = saved_file_name(&record.namespace, &record.database, &record.uid);
+        let would_skip_saved_logins = self.args.yes
+            && !self.args.dry_run
+            && !plan.new_logins.is_empty()
+            && plan.missing.is_empty()
+            && Path::new(&file).exists();
+        if would_skip_saved_logins {
+            let mut lines =
+                vec![format!("You have saved the old password in {file}, so nothing was changed.")];
+            lines.push("Run the command above, or move that file away to get a new password. Then run this again.".to_owned());
+            bail!(Stop(lines));
         }
         let mut missing: Vec<String> = plan
             .missing
