@@ -33,8 +33,12 @@ pub(super) fn report(errors: Vec<String>, kinds: usize) -> Result<(), ClusterFor
     if forbidden > MAX_LINES && forbidden * 2 > kinds {
         return Err(ClusterForbidden(forbidden));
     }
+    print(errors);
+    Ok(())
+}
+
+pub(super) fn print(errors: Vec<String>) {
     for error in shorten(errors) {
         print_diagnostic(&format!("{error}; verdicts assume the worst case for this kind"));
     }
-    Ok(())
 }

@@ -153,6 +153,10 @@ impl LiveClusterArgs {
     /// Like [`Self::read`], with additional profiles.
     pub(crate) fn read_with(&self, options: ReadOptions<'_>) -> anyhow::Result<LiveClusterState> {
         let is_wanted = |it: &ServedKind| {
+            if options.is_for_one_database && crate::chaos::TOOL_GROUPS.contains(&it.group.as_str())
+            {
+                return false;
+            }
             options.with_policies
                 || it.kind == crate::backup::KIND
                 || is_cluster_state_kind(&it.group, &it.kind)
@@ -193,7 +197,12 @@ impl LiveClusterArgs {
                 }
             }
         }
-        list_errors::report(errors, kinds)?;
+        if self.team.is_some() && options.is_for_one_database {
+            // The user may read that namespace, however many kinds of other tools the cluster has.
+            list_errors::print(errors);
+        } else {
+            list_errors::report(errors, kinds)?;
+        }
         for profile in options.profiles {
             state.cluster.put_borrowed(profile);
         }

@@ -30,6 +30,8 @@ pub(crate) enum Archive {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct Reach {
     pub(crate) from: Option<Timestamp>,
+    /// When the database was created or last restored, which bounds an unknown start.
+    pub(crate) since: Option<Timestamp>,
     /// Why an earlier backup does not count, if there is one.
     pub(crate) earlier: Option<String>,
     /// Without it, the log reaches as far as the server has archived.
@@ -136,7 +138,7 @@ impl Assessment<'_> {
             | LogArchive::VerifiedAt(_) => None,
         };
         let earlier = before.find_map(flaw).map(|flaw| flaw.to_string());
-        Ok(Reach { from, earlier, until, gap })
+        Ok(Reach { from, since: facts.since, earlier, until, gap })
     }
 
     /// Returns `Open` only if it can be restored to a time that is at most `max_lag` ago.

@@ -144,6 +144,14 @@ impl<'a> Assessment<'a> {
         if *problem == Problem::NoBackup(NoBackup::Missing) && self.awaits_first_backup() {
             return Some("wait for its first backup, which is running");
         }
+        let newest = self.facts().points.first().filter(|point| point.source.is_operators());
+        if problem.is_unknown()
+            && newest.and_then(|point| self.flaw(point)).is_some_and(Flaw::is_doubt)
+        {
+            return Some(
+                "wait a few minutes for its operator to update its status, or take another backup",
+            );
+        }
         problem.flaw().and_then(Flaw::remedy)
     }
 

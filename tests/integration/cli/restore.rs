@@ -106,6 +106,39 @@ async fn time_that_the_backups_lack_is_refused_with_the_nearest_one() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn restore_needs_no_permission_for_chaos() {
+    let mut objects = cnpg();
+    objects.push(object("chaos-mesh.org/v1alpha1", "Workflow", "kill", json!({})));
+    let cluster = StoredCluster::start(objects).await;
+    cluster.forbid("workflows");
+    assert!(cluster.run("databases shop/db").err.contains("workflows"));
+    let output = cluster.run("restore shop/db");
+    assert_output(&output, 0, &["can be restored"]);
+    assert!(!output.err.contains("workflows"), "{}", output.err);
+}
+
+/// The plugin can take minutes to list a completed backup in the status of its ObjectStore.
+#[tokio::test(flavor = "multi_thread")]
+async fn unconfirmed_backup_promises_no_time_before_the_database() {
+    let plugin = json!({"name": "barman-cloud.cloudnative-pg.io", "parameters": {"barmanObjectName": "store"}});
+    let mut objects = cnpg();
+    json_patch::merge(
+        &mut objects[0],
+        &json!({"metadata": {"generation": 2}, "spec": {"backup": null, "plugins": [plugin]}}),
+    );
+    let store = json!({"spec": {"configuration": {"destinationPath": "s3://backups"}}});
+    objects.push(object("barmancloud.cnpg.io/v1", "ObjectStore", "store", store));
+    let cluster = StoredCluster::start(objects).await;
+    assert_output(&cluster.run("restore shop/db"), 0, &["whose time is unknown", "--to latest"]);
+    assert_output(
+        &cluster.run("restore shop/db --to=2026-10-01T00:00Z --dry-run"),
+        1,
+        &["it was created or last restored at 2026-11-01"],
+    );
+    assert_output(&cluster.run("risks shop/db"), 0, &["fix: wait a few minutes"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn dry_run_prints_the_plan_and_a_copy_that_no_run_owns() {
     let cluster = StoredCluster::start(cnpg()).await;
     let output = cluster.run(&format!("{TO} --dry-run"));

@@ -251,7 +251,7 @@ mod tests {
 
     #[test]
     fn dump_is_loaded_only_if_it_is_whole() {
-        let file = format!("firebreak-{:x}.sql", fastrand::u64(..));
+        let file = format!("firebreak-{}.sql", std::process::id());
         for (dump, is_loaded) in [("echo rows", true), ("sh -c 'echo rows; exit 1'", false)] {
             let output = Command::new("sh")
                 .args(["-c", &dump_and_load(dump, "cat", &file)])

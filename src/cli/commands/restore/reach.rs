@@ -35,7 +35,7 @@ fn reach_of(original: &Original<'_>) -> Result<Reach, String> {
         Some(job) if !job.to_string().contains(POINT_IN_TIME_VARIABLE) => {
             Err("a dump has only the data of its own time".to_owned())
         }
-        Some(_) => Ok(Reach { from: None, earlier: None, until: None, gap: None }),
+        Some(_) => Ok(Reach { from: None, since: None, earlier: None, until: None, gap: None }),
         None => original.database.reach(),
     }
 }
@@ -59,15 +59,18 @@ impl Restorer<'_, '_> {
         }
         let mut lines = Vec::new();
         let example = match reach_of(original) {
-            Ok(Reach { from, earlier, until, gap }) => {
+            Ok(Reach { from, earlier, until, gap, .. }) => {
                 let is_short =
                     from.is_some_and(|from| self.now.duration_since(from).as_mins() <= 20);
                 let example = match until.or(from.filter(|_| is_short).map(first_second)) {
                     Some(time) => Target::Time(time).options(),
+                    None if from.is_none() => Target::Latest.options(),
                     None => "--to '20m ago'".to_owned(),
                 };
                 let from = from
-                    .map_or("its first backup".to_owned(), |from| show_time(first_second(from)));
+                    .map_or("its first backup, whose time is unknown".to_owned(), |from| {
+                        show_time(first_second(from))
+                    });
                 let until =
                     until.map_or("the last write that it has archived".to_owned(), show_time);
                 lines.push(format!(
@@ -142,6 +145,12 @@ impl Restorer<'_, '_> {
             let cause =
                 reach.earlier.unwrap_or("that is before the end of its first backup".to_owned());
             bail!(refuse(cause, Target::Time(from)));
+        }
+        if reach.from.is_none()
+            && let Some(since) = reach.since.filter(|since| time < *since)
+        {
+            let cause = format!("it was created or last restored at {}", show_time(since));
+            bail!(refuse(cause, Target::Latest));
         }
         if let Some(until) = reach.until.filter(|until| time > *until) {
             bail!(refuse("its log is not archived that far".to_owned(), Target::Time(until)));
