@@ -125,9 +125,13 @@ impl DenialsArgs {
         let reasons = ReasonCode::ALL.iter().map(|reason| reason.name());
         if let Some(reason) = self.reason.as_deref()
             && reasons.clone().all(|known| known != reason)
-            && let Some(known) = nearest(reason, reasons)
         {
-            bail!("no denial has the reason {reason:?}{}", did_you_mean(Some(known)));
+            if let Some(known) = nearest(reason, reasons) {
+                bail!("no denial has the reason {reason:?}{}", did_you_mean(Some(known)));
+            }
+            print_diagnostic(&format!(
+                "note: {reason:?} is none of the reasons that `firebreak explain reasons` lists"
+            ));
         }
         let kind = firebreak_ref(POLICY, "", "");
         let policies = require_name(client, &kind, "policy", self.policy.as_deref()).await?;

@@ -1,5 +1,7 @@
 //! A cluster as it will be once the stores beside a draft of BackupDefaults are applied.
 
+use std::cell::Cell;
+
 use crate::backup::{ClusterLookup, SecretState};
 use crate::base::object::Object;
 
@@ -7,6 +9,8 @@ pub(super) struct WithStores<'a> {
     cluster: &'a dyn ClusterLookup,
     /// The drafted stores in one namespace that the cluster lacks.
     pub(super) missing: Vec<&'a Object>,
+    /// Whether a Secret was asked for that could not be read.
+    pub(super) has_unread_secret: Cell<bool>,
 }
 
 impl<'a> WithStores<'a> {
@@ -23,7 +27,11 @@ impl<'a> WithStores<'a> {
                     present.iter().all(|other| other.reference().name != own.name)
                 })
         };
-        Self { cluster, missing: drafted.iter().filter(is_missing).collect() }
+        Self {
+            cluster,
+            missing: drafted.iter().filter(is_missing).collect(),
+            has_unread_secret: Cell::new(false),
+        }
     }
 }
 
@@ -44,7 +52,11 @@ impl ClusterLookup for WithStores<'_> {
     }
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {
-        self.cluster.secret(namespace, name)
+        let state = self.cluster.secret(namespace, name);
+        if state == SecretState::Untold {
+            self.has_unread_secret.set(true);
+        }
+        state
     }
 
     fn is_reachable(&self, defaults: &str) -> bool {

@@ -104,6 +104,10 @@ pub(super) fn offer_with_stores(
         let stores = cluster.missing.iter().map(|store| apply_command(store.value()));
         result.commands.splice(0..0, stores);
     }
+    if !result.has_changes() && cluster.has_unread_secret.get() {
+        result.left +=
+            "; run this as a user who may read that Secret, as the role edit in its namespace may";
+    }
     result.assumed = query.assumptions();
     Some(result)
 }
