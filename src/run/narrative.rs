@@ -73,6 +73,7 @@ fn subject_of(check: &str) -> &str {
         "SplitBrain" => "whether there are two primaries",
         "Lagging" => "replication lag",
         "Unhealthy" => "health beyond readiness",
+        "ReplicationUnverified" => "whether the members replicate",
         other => other,
     }
 }

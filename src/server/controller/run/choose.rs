@@ -12,7 +12,7 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::stored_runs::LoadedRun;
-use crate::guard::judge::{Decision, judge};
+use crate::guard::judge::judge;
 use crate::guard::policy::Enforcement;
 use crate::model::inventory::GroupId;
 use crate::run::observed::{
@@ -48,7 +48,7 @@ pub(super) async fn choose(
     // The target or the policy may have appeared since the run was pending.
     if let Some(policy) = super::approval::lacks_second_person(loaded, context.view) {
         let message = format!("policy {policy} requires approval by a second person");
-        context.denials.record_refusal(loaded, &policy, &message, context.now);
+        context.denials.record_refusal(loaded, policy, &message, context.now);
         return Err(TargetingError { reason: TargetingErrorReason::Denied, message });
     }
     let fence = format!("{:032x}", fastrand::u128(..));
@@ -85,12 +85,9 @@ pub(super) async fn choose(
         }
         let admitted = dry_run_create(client, &desired).await;
         if admitted.as_ref().is_err_and(|error| error.reason == TargetingErrorReason::Denied) {
-            // The answer of the API server has only a text, and may be that of another webhook.
-            let request = Request::create(desired, User::named(context.account));
-            let verdict = judge(inventory, &context.view.policies, &request, context.now);
-            if verdict.decision == Decision::Deny {
-                context.denials.record(loaded, &verdict.violations, context.now);
-            }
+            // The webhook's text advises the author of a chaos object, whose file a run's user does not have. If no
+            // policy denies the object, that text is another webhook's, or about a permission.
+            check_policies(&members, Some(&desired), loaded, context)?;
         }
         (Vec::new(), Some(admitted?))
     };
@@ -190,10 +187,10 @@ fn with_spec(object: &Object, defaulted: &Object) -> Object {
     Object::new(value).unwrap_or_else(|_| object.clone())
 }
 
-/// Checks a Job, or else the native fault, against the policies.
+/// Checks a Job or a chaos object, or else the native fault, against the policies.
 fn check_policies(
     members: &[&Member],
-    job: Option<&Object>,
+    object: Option<&Object>,
     loaded: &LoadedRun,
     context: SelectionContext<'_>,
 ) -> Result<(), TargetingError> {
@@ -207,9 +204,10 @@ fn check_policies(
         let cause = format!("a policy is invalid: {}", broken.problem);
         return refused(TargetingErrorReason::GuardUnavailable, cause);
     }
-    let violations = match (job, NativeFault::new(loaded, &as_victims(members), context.account)) {
-        (Some(job), _) => {
-            let request = Request::create(job.clone(), User::named(context.account));
+    let violations = match (object, NativeFault::new(loaded, &as_victims(members), context.account))
+    {
+        (Some(object), _) => {
+            let request = Request::create(object.clone(), User::named(context.account));
             judge(inventory, policies, &request, context.now).violations
         }
         (None, Some(fault)) => fault.violations(inventory, policies, context.now),
