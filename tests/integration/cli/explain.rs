@@ -37,6 +37,8 @@ fn each_class_of_name_is_explained() {
         ("recorded", &["reports a success", "What to do: "]),
         ("lost with", &["LOST WITH is a column", "The smallest loss"]),
         ("Healthy", &["Every member is ready", "limits.database.state`: "]),
+        ("off", &["archives no log"]),
+        ("node", &["In `LOST WITH`", "Node is a kind"]),
         ("image.tag", &["is a value of the Helm chart."]),
         ("FIREBREAK_LISTEN", &["listen is a setting of the server."]),
         (
@@ -105,6 +107,14 @@ fn every_column_is_explained() {
         for column in headers.iter().flat_map(|header| header.split('"').skip(1).step_by(2)) {
             assert!(entries.iter().any(|entry| entry["name"] == column), "{file}: {column}");
         }
+    }
+    let crds = TempDir::with(&[]).run(&["crds"]).out;
+    let printed = Regex::new(r"jsonPath: .*\n\s+name: (.*)").unwrap();
+    let columns: Vec<String> =
+        printed.captures_iter(&crds).map(|found| found[1].to_uppercase()).collect();
+    assert!(columns.len() > 50, "{columns:?}");
+    for column in columns {
+        assert!(entries.iter().any(|entry| entry["name"] == column), "{column}");
     }
 }
 
