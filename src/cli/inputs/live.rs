@@ -152,9 +152,22 @@ impl LiveClusterArgs {
 
     /// Like [`Self::read`], with additional profiles.
     pub(crate) fn read_with(&self, options: ReadOptions<'_>) -> anyhow::Result<LiveClusterState> {
+        self.read_state(options, false)
+    }
+
+    /// Reads for a command that acts on one database and judges nothing. That needs no chaos, and none of the kinds
+    /// of other operators.
+    pub(crate) fn read_for_one_database(&self) -> anyhow::Result<LiveClusterState> {
+        self.read_state(ReadOptions::new(false), true)
+    }
+
+    fn read_state(
+        &self,
+        options: ReadOptions<'_>,
+        is_for_one_database: bool,
+    ) -> anyhow::Result<LiveClusterState> {
         let is_wanted = |it: &ServedKind| {
-            if options.is_for_one_database && crate::chaos::TOOL_GROUPS.contains(&it.group.as_str())
-            {
+            if is_for_one_database && crate::chaos::TOOL_GROUPS.contains(&it.group.as_str()) {
                 return false;
             }
             options.with_policies
@@ -197,7 +210,7 @@ impl LiveClusterArgs {
                 }
             }
         }
-        if self.team.is_some() && options.is_for_one_database {
+        if self.team.is_some() && is_for_one_database {
             // The user may read that namespace, however many kinds of other tools the cluster has.
             list_errors::print(errors);
         } else {

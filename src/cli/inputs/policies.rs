@@ -189,7 +189,6 @@ impl PolicyOverride {
             profiles: &self.profiles,
             expects_sync: self.expects_sync,
             adds_up: self.baseline.is_some(),
-            is_for_one_database: false,
         }
     }
 }
@@ -205,25 +204,16 @@ pub(crate) struct ReadOptions<'o> {
     pub(crate) expects_sync: bool,
     /// Whether policies of one name apply together, instead of being an error.
     pub(crate) adds_up: bool,
-    /// Whether the command acts on one database and judges nothing. It then needs no chaos, and none of the kinds of
-    /// other operators.
-    pub(crate) is_for_one_database: bool,
 }
 
 impl ReadOptions<'_> {
     pub(crate) fn with_profiles(self, profiles: &[Object]) -> ReadOptions<'_> {
-        let Self { with_policies, expects_sync, adds_up, is_for_one_database, .. } = self;
-        ReadOptions { with_policies, profiles, expects_sync, adds_up, is_for_one_database }
+        let Self { with_policies, expects_sync, adds_up, .. } = self;
+        ReadOptions { with_policies, profiles, expects_sync, adds_up }
     }
 
     pub(crate) fn new(with_policies: bool) -> Self {
-        Self {
-            with_policies,
-            profiles: &[],
-            expects_sync: false,
-            adds_up: false,
-            is_for_one_database: false,
-        }
+        Self { with_policies, profiles: &[], expects_sync: false, adds_up: false }
     }
 }
 

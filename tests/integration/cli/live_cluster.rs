@@ -101,6 +101,17 @@ async fn live_and_recorded_clusters_give_the_same_verdicts() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn check_says_that_the_author_of_an_experiment_is_not_checked() {
+    let cluster = start_cluster(&example_world()).await;
+    let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
+        "metadata": {"name": "kill", "namespace": "shop"},
+        "spec": {"hypothesis": "it recovers", "workload": {"kind": "StatefulSet", "name": "db"}, "native": {"podDelete": {}}}});
+    cluster.dir.add("experiment.json", &experiment.to_string());
+    let output = cluster.run(&["check", "experiment.json"]);
+    assert!(output.out.contains("whoever applies an experiment"), "{}", output.err);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
     let cluster = start_cluster(&example_world()).await;
     cluster.fake.serve("litmuschaos.io/v1alpha1", "ChaosExperiment", "chaosexperiments");

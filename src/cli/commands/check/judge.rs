@@ -8,7 +8,6 @@ use jiff::Timestamp;
 use super::old_findings::Behavior;
 use super::verdicts::{ClusterVerdicts, LocatedVerdict, missing_namespace};
 use super::{VerdictArgs, own_kinds, unjudged};
-use crate::admit::access::of_new_experiment;
 use crate::admit::{Context, Ruling};
 use crate::api::policy::GROUP;
 use crate::backup;
@@ -25,18 +24,9 @@ use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::ReasonCode;
 use crate::model::inventory::Inventory;
 use crate::run::logins;
-use crate::run::{sanctioned, suite};
 
 /// The objects that exist in a cluster, and are not about to be applied. None of them is a database.
 type Existing = Option<Vec<InputRequest>>;
-
-/// Whoever runs `check` is often not the one who applies the files, so their permissions would prove nothing.
-const AUTHOR_NOT_CHECKED: &str = "not checked: whether whoever applies an experiment may do what it does; to check that for yourself, run `kubectl apply --dry-run=server`";
-
-fn needs_permissions(object: &Object) -> bool {
-    object.is(GROUP, suite::KIND)
-        || object.is(GROUP, sanctioned::KIND) && !of_new_experiment(object).is_empty()
-}
 
 impl VerdictArgs {
     /// Judges the subjects of one cluster, and fails if a policy is invalid.
@@ -72,11 +62,6 @@ impl VerdictArgs {
         if let Some(subjects) = existing {
             remarks.extend(crate::cli::commands::audit::assess_backups(&mut previews, &loaded));
             loaded.subjects.extend(subjects);
-        }
-        let mut objects =
-            loaded.subjects.iter().filter_map(|subject| subject.request.object.as_ref());
-        if self.inputs.meant.is_live()? && objects.any(needs_permissions) {
-            remarks.push(AUTHOR_NOT_CHECKED.to_owned());
         }
         let policies = all_files.objects().filter(|object| !object.is(GROUP, backup::KIND));
         let alongside: Vec<&Object> = rules.defaults.iter().chain(policies).collect();

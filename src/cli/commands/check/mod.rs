@@ -156,6 +156,9 @@ impl CheckArgs {
         if defaults.is_strict || self.base.is_some() {
             output.notes.extend(exclusions::summary(&run.project)?);
         }
+        if run.args.inputs.meant.is_live()? {
+            output.notes.extend(output.unchecked_author());
+        }
 
         // Without a cluster, or with their policies, a verdict depends on all inputs.
         let file = ["FILE".to_owned()];

@@ -23,6 +23,7 @@ use crate::cli::terminal::style::Paint;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Violation, did_you_mean, nearest};
 use crate::model::inventory::Inventory;
+use crate::run::{sanctioned, suite};
 
 /// What the text says of an object in the place of "is allowed".
 pub(super) const UNJUDGED: &str = "could not be judged";
@@ -110,6 +111,14 @@ pub(in crate::cli::commands) struct CheckOutput {
 }
 
 impl CheckOutput {
+    /// Whoever runs `check` is often not the one who applies the files, so their permissions would prove nothing.
+    pub(super) fn unchecked_author(&self) -> Option<String> {
+        let mut kinds = self.judged.iter().map(|judged| judged.verdict.subject.kind.as_str());
+        kinds.any(|kind| [sanctioned::KIND, suite::KIND].contains(&kind)).then(|| {
+            "not checked: whether whoever applies an experiment may do what it does; to check that for yourself, run `kubectl apply --dry-run=server`".to_owned()
+        })
+    }
+
     pub(super) fn summary(&self) -> Summary {
         let mut summary = Summary {
             failed: self.loaded.failures.len(),

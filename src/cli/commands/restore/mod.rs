@@ -25,7 +25,6 @@ use jiff::Timestamp;
 use crate::base::calendar::parse_own_duration;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::live::LiveClusterArgs;
-use crate::cli::inputs::policies::ReadOptions;
 use crate::cli::inputs::session::{Session, Stop, parse_database, with_namespace};
 use crate::cli::terminal::Outcome;
 use crate::model::inventory::{Inventory, is_scratch_name};
@@ -100,8 +99,7 @@ impl RestoreArgs {
         let inventory = if self.discard {
             None
         } else {
-            let options = ReadOptions { is_for_one_database: true, ..ReadOptions::new(false) };
-            Some(self.live.for_team(Some(namespace))?.read_with(options)?.cluster.inventory())
+            Some(self.live.for_team(Some(namespace))?.read_for_one_database()?.cluster.inventory())
         };
         Session::run(&self.live, out, async |session| {
             let restorer = Restorer { args: self, session, namespace, now };

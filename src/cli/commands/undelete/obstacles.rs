@@ -1,8 +1,7 @@
 //! What the user has to do before a database can come back. All of it is named before anything is changed.
 
-use std::path::Path;
-
 use std::collections::BTreeSet;
+use std::path::Path;
 
 use anyhow::bail;
 use kube::api::{Api, ApiResource, DynamicObject, GroupVersionKind, ListParams};
@@ -126,19 +125,7 @@ impl Undeleter<'_, '_> {
         let record = plan.record;
         if !plan.new_logins.is_empty() {
             self.say(&self.how_to_keep_logins(plan).await?.join("\n"))?;
-        }
-        // Without --yes, the question leaves the time to create the Secrets.
-        let file = saved_file_name(&record.namespace, &record.database, &record.uid);
-        let would_skip_saved_logins = self.args.yes
-            && !self.args.dry_run
-            && !plan.new_logins.is_empty()
-            && plan.missing.is_empty()
-            && Path::new(&file).exists();
-        if would_skip_saved_logins {
-            let mut lines =
-                vec![format!("You have saved the old password in {file}, so nothing was changed.")];
-            lines.push("Run the command above, or move that file away to get a new password. Then run this again.".to_owned());
-            bail!(Stop(lines));
+            self.require_no_saved_logins(plan)?;
         }
         let mut missing: Vec<String> = plan
             .missing
@@ -186,6 +173,22 @@ impl Undeleter<'_, '_> {
         }
         lines.push("Nothing was changed. Run this command again afterwards.".to_owned());
         bail!(Stop(lines))
+    }
+
+    /// Stops if `--yes` would change a password that the user has saved. Without it, the question leaves the time to
+    /// create the Secrets, and missing objects stop the command anyway.
+    fn require_no_saved_logins(&self, plan: &Plan<'_>) -> anyhow::Result<()> {
+        let record = plan.record;
+        let file = saved_file_name(&record.namespace, &record.database, &record.uid);
+        let goes_on = self.args.yes && !self.args.dry_run && plan.missing.is_empty();
+        if goes_on && Path::new(&file).exists() {
+            bail!(Stop(vec![
+                format!("You have saved the old password in {file}, so nothing was changed."),
+                "Do as above, or move that file away to get a new password. Then run this again."
+                    .to_owned(),
+            ]));
+        }
+        Ok(())
     }
 
     async fn how_to_keep_logins(&self, plan: &Plan<'_>) -> anyhow::Result<Vec<String>> {
