@@ -82,7 +82,7 @@ pub(crate) use objects::scheduling::Amounts;
 pub(crate) use objects::spread::SpreadRule;
 pub use objects::template::{ContainerPort, SharedPodSpec};
 pub use objects::toleration::Toleration;
-pub(crate) use objects::volumes::{FIRST_POLICY, Keeping, Volume};
+pub(crate) use objects::volumes::{FIRST_POLICY, Keeping, VOLUME_CREATED, Volume};
 pub use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
 

@@ -146,7 +146,10 @@ async fn schedule_that_outlived_its_cluster_gets_a_new_backup() {
     objects[0]["spec"]["database"]["backup"] =
         json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
     let cluster = start(objects).await;
-    assert_output(&cluster.run("undelete shop/db --yes"), 0, &["Cluster shop/db is back"]);
+    let output = cluster.run("undelete shop/db --yes");
+    let plan = ["create Cluster shop/db", "keep ScheduledBackup shop/nightly, which exists"];
+    assert_output(&output, 0, &plan);
+    assert_output(&output, 0, &["Cluster shop/db is back"]);
     assert_eq!(cluster.find("/backups/")["spec"], of_database);
     let annotations = &cluster.find("/clusters/db")["metadata"]["annotations"];
     assert_eq!(annotations["firebreak.dev/backup-injected"], "defaults");
@@ -181,6 +184,39 @@ async fn log_is_replayed_on_the_backup_from_before_the_deletion_until_the_spec_c
             start(vec![resource.clone(), named("v1", "Service", "db-rw", &json!({}))]).await;
         let output = cluster.run("restore shop/db");
         assert_eq!(output.out.contains("to any time"), counts, "{}", output.describe());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn user_who_may_not_read_volumes_can_restore_to_a_time_before_the_deletion() {
+    let spec = json!({"instances": 1, "backup": {"barmanObjectStore": {"destinationPath": "s3://backups"}}});
+    let resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &spec);
+    let mut objects = deleted("postgresql", &[&resource], &["db-1"]);
+    objects[1]["metadata"]["creationTimestamp"] = "2026-11-01T00:00:00Z".into();
+    let undeleted = start(objects).await;
+    assert_output(&undeleted.run("undelete shop/db --yes"), 0, &["is back"]);
+
+    let mut resource = undeleted.find("/clusters/db");
+    resource["metadata"]["creationTimestamp"] = "2026-11-21T10:00:00Z".into();
+    resource["status"] = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}],
+        "firstRecoverabilityPoint": "2026-11-10T03:00:00Z", "lastSuccessfulBackup": "2026-11-21T10:05:00Z"});
+    let volumes = json!([{"name": "pgdata", "persistentVolumeClaim": {"claimName": "data-db-1"}}]);
+    let mut pod = named(
+        "v1",
+        "Pod",
+        "db-1",
+        &json!({"containers": [{"name": "postgres"}], "volumes": volumes}),
+    );
+    pod["metadata"]["labels"] = json!({"cnpg.io/cluster": "db", "cnpg.io/podRole": "instance"});
+    let mut claim = undeleted.find("/persistentvolumeclaims/data-db-1");
+    for is_on_old_volume in [true, false] {
+        if !is_on_old_volume {
+            claim["metadata"]["labels"] = json!({});
+        }
+        let cluster = start(vec![resource.clone(), pod.clone(), claim.clone()]).await;
+        let output = cluster.run("restore shop/db --to=2026-11-20T09:00:00Z --dry-run");
+        let is_refused = output.out.contains("cannot be restored to");
+        assert_eq!(is_refused, !is_on_old_volume, "{}", output.describe());
     }
 }
 

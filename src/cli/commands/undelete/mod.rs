@@ -112,7 +112,7 @@ impl Undeleter<'_, '_> {
             Successor::None => Box::pin(self.plan(&remains)).await?,
             Successor::Unfinished(unbound) => Plan::finishing(&remains, unbound)?,
         };
-        self.say(&plan.describe())?;
+        self.say(&plan.describe(&self.existing(&plan).await))?;
         Box::pin(self.require_prerequisites(&plan)).await?;
         if self.is_agreed()? {
             Box::pin(self.carry_out(&plan)).await?;

@@ -6,11 +6,12 @@ use anyhow::{bail, ensure};
 use serde_json::{Value, json};
 
 use super::remains::{Remaining, Remains, as_first};
+use super::wait::is_going;
 use super::{Source, Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, RemovedObject, objects};
 use crate::backup::record::Record;
 use crate::base::gitops::Deployer;
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::base::shell::shell_quote;
 use crate::cli::terminal::columns::short_list;
 use crate::model::assessment::{Start, age_of};
@@ -78,6 +79,20 @@ impl Undeleter<'_, '_> {
                 self.plan_from_backup(remains).await
             }
         }
+    }
+
+    /// Returns the objects of a plan that have outlived the database, or that an earlier run has created.
+    pub(super) async fn existing<'p>(&self, plan: &'p Plan<'_>) -> Vec<&'p ObjectRef> {
+        let mut existing = Vec::new();
+        for object in plan.objects.iter().map(Object::reference) {
+            // The check of the prerequisites explains a kind that cannot be read.
+            if let Ok(Some(present)) = self.get(object).await
+                && !is_going(&present, plan.record)
+            {
+                existing.push(object);
+            }
+        }
+        existing
     }
 
     async fn source(&self, remains: &Remains<'_>) -> anyhow::Result<Source> {
@@ -345,7 +360,8 @@ impl<'p> Plan<'p> {
         self.objects.iter().find(|object| *object.reference() == self.record.reference())
     }
 
-    pub(super) fn describe(&self) -> String {
+    /// `existing` are those of its objects that need not be created.
+    pub(super) fn describe(&self, existing: &[&ObjectRef]) -> String {
         let source = match self.source {
             Source::Volumes => "its volumes",
             Source::Backup => "its backup, without the last writes",
@@ -368,7 +384,13 @@ impl<'p> Plan<'p> {
                 own.recorded.volume
             ));
         }
-        lines.extend(self.objects.iter().map(|object| format!("  create {}", object.reference())));
+        for object in self.objects.iter().map(Object::reference) {
+            if existing.contains(&object) {
+                lines.push(format!("  keep {object}, which exists"));
+            } else {
+                lines.push(format!("  create {object}"));
+            }
+        }
         if let (Start::Alone(member), Starter::Firebreak) = (&self.start, &self.starter)
             && self.record.volumes.iter().any(|own| !["", member].contains(&own.member.as_str()))
         {

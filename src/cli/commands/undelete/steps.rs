@@ -15,7 +15,7 @@ use crate::base::gitops::Deployer;
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
 use crate::model::assessment::{Start, split_ordinal};
-use crate::model::inventory::{CLAIM, UNDELETED_FROM};
+use crate::model::inventory::{CLAIM, UNDELETED_FROM, VOLUME_CREATED, Volume};
 use crate::operators::{CompanionKinds, Undelete};
 use crate::run::restore::fields::{merged, pick};
 
@@ -179,7 +179,10 @@ impl Undeleter<'_, '_> {
         record: &DatabaseRecord,
     ) -> anyhow::Result<()> {
         self.reserve(own, name, record).await?;
-        let marks = json!({"name": name, "namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}});
+        let mut marks = json!({"name": name, "namespace": record.namespace, "annotations": {UNDELETED_FROM: record.uid}});
+        if let Some(created) = Volume::from_object(&own.volume).created {
+            marks["labels"] = json!({VOLUME_CREATED: created.as_second().to_string()});
+        }
         let manifest = json!({"apiVersion": "v1", "kind": CLAIM, "metadata": merged(metadata, &marks), "spec": own.claim_spec()});
         let stored = self.create(manifest, record).await?;
         let claim = stored.reference();

@@ -16,6 +16,9 @@ use crate::model::inventory::{Inventory, Pod, World};
 /// Annotation of a volume that firebreak has set to `Retain`, with the policy that it had.
 pub(crate) const FIRST_POLICY: &str = "firebreak.dev/first-reclaim-policy";
 
+/// Label of a claim that `undelete` has created, with the creation time of its volume in seconds since 1970.
+pub(crate) const VOLUME_CREATED: &str = "firebreak.dev/volume-created";
+
 /// A volume that has outlived its claim.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ReleasedVolume {
@@ -202,7 +205,24 @@ impl World<'_> {
         };
         let volumes = self.store.scheduling.volumes.values();
         let mounted = volumes.filter(|volume| volume.claim.as_ref().is_some_and(is_mounted));
-        mounted.filter_map(|volume| volume.created).chain([created?]).min()
+        let mut times: Vec<Timestamp> = mounted.filter_map(|volume| volume.created).collect();
+        // A team may read its claims, but not their volumes.
+        if times.is_empty() {
+            for pod in members {
+                let of_claim = |claim| self.labelled_volume_creation(&pod.namespace, claim);
+                times.extend(pod.claims.iter().filter_map(of_claim));
+            }
+        }
+        times.into_iter().chain([created?]).min()
+    }
+
+    fn labelled_volume_creation(
+        &self,
+        namespace: &SharedStr,
+        claim: &SharedStr,
+    ) -> Option<Timestamp> {
+        let claim = self.store.claims.get(namespace)?.get(claim)?;
+        Timestamp::from_second(claim.labels.get(VOLUME_CREATED)?.parse().ok()?).ok()
     }
 }
 
