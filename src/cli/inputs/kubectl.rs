@@ -15,6 +15,8 @@ pub(crate) struct ClusterFlags {
 /// The commands in a fix that files cannot answer, or that follow a step which has changed the cluster.
 const LIVE_COMMANDS: [&str; 5] = ["backups", "init backup-defaults", "plan", "status", "undelete"];
 
+const ANY_CONTEXT: &str = " --context CONTEXT";
+
 impl ClusterFlags {
     pub(crate) const NONE: &'static Self = &Self { live: String::new(), world: String::new() };
 
@@ -33,32 +35,51 @@ impl ClusterFlags {
         Self { live: String::new(), world: flags.concat() }
     }
 
-    /// Adds the flags to each firebreak command between backticks in the steps of a fix.
+    /// Adds the flags to the commands in the steps of a fix.
     pub(crate) fn add_to_steps(&self, steps: &mut [String]) {
         let mut has_explained_context = false;
         for step in steps {
-            let mut parts: Vec<String> = step.split('`').map(str::to_owned).collect();
-            let mut has_placeholder = false;
-            for code in parts.iter_mut().skip(1).step_by(2) {
-                let Some(arguments) = code.strip_prefix("firebreak ") else { continue };
-                let flags = if self.world.is_empty() {
-                    &self.live
-                } else if LIVE_COMMANDS.iter().any(|name| arguments.starts_with(name)) {
-                    // The current context may be any other cluster.
-                    has_placeholder = true;
-                    " --context CONTEXT"
-                } else {
-                    &self.world
-                };
-                if !flags.is_empty() && !code.contains(" --world ") {
-                    *code = format!("{}{flags}", code.trim_end_matches(" --context"));
-                }
-            }
-            *step = parts.join("`");
-            if has_placeholder && !has_explained_context {
+            *step = self.add_to_advice(step);
+            if step.contains(ANY_CONTEXT) && !has_explained_context {
                 step.push_str("; CONTEXT is the live cluster that the files describe");
                 has_explained_context = true;
             }
+        }
+    }
+
+    /// Adds the flags to each call of firebreak or kubectl between backticks.
+    pub(crate) fn add_to_advice(&self, advice: &str) -> String {
+        let mut parts: Vec<String> = advice.split('`').map(str::to_owned).collect();
+        for code in parts.iter_mut().skip(1).step_by(2) {
+            let pipeline = code.split(" | ").map(|command| {
+                if command.starts_with("firebreak ") {
+                    self.add_to_own(command)
+                } else {
+                    self.add_to(command)
+                }
+            });
+            *code = pipeline.collect::<Vec<_>>().join(" | ");
+        }
+        parts.join("`")
+    }
+
+    /// Adds the flags to a call of firebreak, in place of its `--context` without a name.
+    fn add_to_own(&self, command: &str) -> String {
+        let arguments = command.trim_start_matches("firebreak ");
+        let flags = if self.world.is_empty() {
+            &self.live
+        } else if LIVE_COMMANDS.iter().any(|name| arguments.starts_with(name)) {
+            // The current context may be any other cluster.
+            ANY_CONTEXT
+        } else {
+            &self.world
+        };
+        if flags.is_empty() || command.contains(" --world ") {
+            return command.to_owned();
+        }
+        match command.split_once(" --context --") {
+            Some((before, after)) => format!("{before}{flags} --{after}"),
+            None => format!("{}{flags}", command.trim_end_matches(" --context")),
         }
     }
 
@@ -66,8 +87,9 @@ impl ClusterFlags {
     pub(crate) fn add_to(&self, command: &str) -> String {
         // A plugin's name must come before any flag.
         let plugins = DatabaseOperator::all().filter_map(|operator| operator.kubectl_plugin);
-        let program =
-            plugins.chain(["kubectl", "firebreak stop"]).find(|name| command.starts_with(name));
+        let program = plugins
+            .chain(["kubectl", "firebreak stop"])
+            .find(|name| command.strip_prefix(name).is_some_and(|rest| rest.starts_with(' ')));
         let Some((program, rest)) = program.map(|name| command.split_at(name.len())) else {
             return command.to_owned();
         };
@@ -116,6 +138,17 @@ mod tests {
                 "run `firebreak plan --backup --context CONTEXT`; CONTEXT is the live cluster that the files describe",
                 "run `firebreak undelete shop/orders --context CONTEXT`",
             ]
+        );
+    }
+
+    #[test]
+    fn every_command_of_a_pipeline_addresses_what_was_read() {
+        let named = ClusterFlags { live: " --context prod".to_owned(), world: String::new() };
+        assert_eq!(
+            named.add_to_advice(
+                "set `kubectl`'s field `a | b`, and run `firebreak init policy --context --edition 2027 | kubectl apply --filename -`"
+            ),
+            "set `kubectl`'s field `a | b`, and run `firebreak init policy --context prod --edition 2027 | kubectl --context prod apply --filename -`"
         );
     }
 }

@@ -108,7 +108,9 @@ async fn check_says_that_the_author_of_an_experiment_is_not_checked() {
         "spec": {"hypothesis": "it recovers", "workload": {"kind": "StatefulSet", "name": "db"}, "native": {"podDelete": {}}}});
     cluster.dir.add("experiment.json", &experiment.to_string());
     let output = cluster.run(&["check", "experiment.json"]);
-    assert!(output.out.contains("whoever applies an experiment"), "{}", output.err);
+    let advice = " apply --dry-run=server --filename experiment.json`";
+    assert!(output.out.contains(advice), "{}", output.describe());
+    assert!(output.out.contains("run `kubectl --"), "{}", output.describe());
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -37,6 +37,7 @@ use crate::admit::admit;
 use crate::base::request::User;
 use crate::base::shell::shell_quote;
 use crate::cli::inputs::edition::EditionArgs;
+use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_search::unread_policies;
 use crate::cli::inputs::project::{HasInputs, Inputs, Project, ProjectArgs};
@@ -157,7 +158,8 @@ impl CheckArgs {
             output.notes.extend(exclusions::summary(&run.project)?);
         }
         if run.args.inputs.meant.is_live()? {
-            output.notes.extend(output.unchecked_author());
+            let flags = ClusterFlags::of(&run.args.inputs.meant.live);
+            output.notes.extend(output.unchecked_author(&self.paths, &flags));
         }
 
         // Without a cluster, or with their policies, a verdict depends on all inputs.

@@ -1,13 +1,15 @@
 //! Prints the verdicts of `check` and `audit`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use super::old_findings::Behavior;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::shell::shell_quote;
 use crate::chaos::{Fault, Namespaces};
 use crate::cli::commands::risks::NewRisks;
 use crate::cli::inputs::LoadedInputs;
+use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::cli::inputs::policies::ActivePolicies;
 use crate::cli::inputs::policy_candidates::PolicySource;
@@ -111,12 +113,30 @@ pub(in crate::cli::commands) struct CheckOutput {
 }
 
 impl CheckOutput {
-    /// Whoever runs `check` is often not the one who applies the files, so their permissions would prove nothing.
-    pub(super) fn unchecked_author(&self) -> Option<String> {
-        let mut kinds = self.judged.iter().map(|judged| judged.verdict.subject.kind.as_str());
-        kinds.any(|kind| [sanctioned::KIND, suite::KIND].contains(&kind)).then(|| {
-            "not checked: whether whoever applies an experiment may do what it does; to check that for yourself, run `kubectl apply --dry-run=server`".to_owned()
-        })
+    /// The user of `check` often does not apply the files, so that user's permissions would prove nothing.
+    pub(super) fn unchecked_author(
+        &self,
+        paths: &[String],
+        flags: &ClusterFlags,
+    ) -> Option<String> {
+        let is_experiment = |judged: &&LocatedVerdict| {
+            [sanctioned::KIND, suite::KIND].contains(&judged.verdict.subject.kind.as_str())
+        };
+        let experiments = self.judged.iter().filter(is_experiment);
+        let files: BTreeSet<&str> = experiments.map(|judged| judged.source.file.as_str()).collect();
+        let first = files.first()?;
+        let command =
+            |file: &str| flags.add_to(&format!("kubectl apply --dry-run=server --filename {file}"));
+        // A file that was found in a directory may be a template, or may be changed by a kustomization.
+        let advice = if files.len() == 1 && *first != "-" && paths.iter().any(|path| path == first)
+        {
+            format!("run `{}`", command(&shell_quote(first)))
+        } else {
+            format!("run `{}` on the manifest of each experiment", command("FILE"))
+        };
+        Some(format!(
+            "not checked: whether the user who applies an experiment may do what it does; to check your own permissions, {advice}"
+        ))
     }
 
     pub(super) fn summary(&self) -> Summary {

@@ -29,6 +29,7 @@ use clap::Args;
 
 use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
+use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::terminal::sanitize::sanitize_text;
@@ -67,7 +68,8 @@ impl DoctorArgs {
             None => diagnose(&observed),
         };
         let protection = self.rollback_to.is_none().then(|| Protection::of(&observed, &findings));
-        let report = DoctorReport::new(observed.namespace, protection, findings);
+        let mut report = DoctorReport::new(observed.namespace, protection, findings);
+        report.add_flags(&ClusterFlags::of(&self.live));
         match self.format {
             Format::Text => write!(
                 out,

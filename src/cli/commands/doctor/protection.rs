@@ -44,7 +44,7 @@ struct Guard {
 #[serde(rename_all = "camelCase")]
 pub(super) struct Protection {
     guards: [Guard; 3],
-    next_step: String,
+    pub(super) next_step: String,
 }
 
 impl Area {

@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use super::protection::Protection;
 use crate::base::object::escape_to_one_line;
+use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::style::Paint;
@@ -123,6 +124,15 @@ impl DoctorReport {
             not_verified: count(Status::NotVerified),
         };
         Self { version: VERSION, namespace, protection, findings, summary }
+    }
+
+    /// Points the commands in its advice at the cluster that was checked.
+    pub(super) fn add_flags(&mut self, flags: &ClusterFlags) {
+        let fixes = self.findings.iter_mut().filter_map(|finding| finding.fix.as_mut());
+        let next_step = self.protection.as_mut().map(|protection| &mut protection.next_step);
+        for advice in fixes.chain(next_step) {
+            *advice = flags.add_to_advice(advice);
+        }
     }
 
     /// Returns the outcome. A check that failed to run does not count as passed.
