@@ -52,6 +52,7 @@ const CURRENT_CONTEXT: &str = "--context=";
 pub(super) fn with_shared_flags(root: Command) -> Command {
     let flag = |id: &'static str, help: &'static str| Arg::new(id).long(&id[2..]).help(help);
     let switch = |id, help| flag(id, help).action(ArgAction::SetTrue);
+    let root = root.mut_subcommands(with_impersonation_aliases);
     let root = root.mut_subcommands(with_request_timeout).mut_subcommands(with_kubectl_flags);
     root.mut_subcommands(with_namespace_flags).mut_subcommands(with_shared_formats).args([
         flag("--context", "Kubeconfig context to use").value_name("NAME"),
@@ -70,6 +71,26 @@ pub(super) fn with_shared_flags(root: Command) -> Command {
         flag("--project", "Project file to use").value_name("PATH"),
         switch("--no-project", "Ignore the project file"),
     ])
+}
+
+/// Gives `--read-as` and `--read-as-group` kubectl's names, in each subcommand in which `--as` does not name the author
+/// of the requests that it judges.
+fn with_impersonation_aliases(command: Command) -> Command {
+    if has_own_as(&command) {
+        return command;
+    }
+    command.mut_subcommands(with_impersonation_aliases).mut_args(|arg| {
+        match arg.get_id().as_str() {
+            "read_as" => arg.alias("as"),
+            "read_as_group" => arg.alias("as-group"),
+            _ => arg,
+        }
+    })
+}
+
+fn has_own_as(command: &Command) -> bool {
+    command.get_arguments().any(|arg| arg.get_long() == Some("as"))
+        || command.get_subcommands().any(has_own_as)
 }
 
 /// ID of the argument that limits each request of a command.

@@ -289,6 +289,39 @@ async fn other_database_gets_the_way_that_its_operator_documents() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn discard_names_a_volume_that_may_keep_the_data() {
+    let first = StoredCluster::start(cnpg()).await;
+    first.control(start_restored);
+    assert_output(&first.run(&format!("{TO} --yes --as=ann --as-group=shop")), 0, &["is ready"]);
+    let copy = first.find("/clusters/restore-");
+    let name = copy["metadata"]["name"].as_str().unwrap();
+    let fields =
+        json!({"metadata": {"labels": {"cnpg.io/cluster": name}}, "spec": {"volumeName": "disk"}});
+    let claim = object("v1", "PersistentVolumeClaim", "data", fields);
+    for (policy, may_read, expected) in [
+        ("Retain", true, Some("Its volume disk still has the data")),
+        ("Retain", false, Some("Its volume disk could not be read")),
+        ("Delete", true, None),
+    ] {
+        let volume = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "disk"},
+            "spec": {"persistentVolumeReclaimPolicy": policy}});
+        let cluster = StoredCluster::start([copy.clone(), claim.clone(), volume]).await;
+        cluster.control(|objects| {
+            if objects.values().all(|own| own["kind"] != "Cluster") {
+                objects.retain(|_, own| own["kind"] != "PersistentVolumeClaim");
+            }
+        });
+        if !may_read {
+            cluster.forbid("/persistentvolumes");
+        }
+        let output = cluster.run(&format!("restore shop/{name} --discard"));
+        assert_output(&output, 0, &["is discarded", expected.unwrap_or_default()]);
+        let has_command = output.out.contains("patch persistentvolume disk");
+        assert_eq!(has_command, expected.is_some(), "{}", output.describe());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn copy_that_fails_is_discarded_unless_an_earlier_run_made_it() {
     let fail = |objects: &mut BTreeMap<String, Value>| {
         for copy in objects.values_mut().filter(|own| own["spec"]["bootstrap"].is_object()) {

@@ -236,10 +236,20 @@ impl BackupsArgs {
                 && volume.annotation(FIRST_POLICY).is_none()
                 && self.namespace.iter().all(|wanted| spec["claimRef"]["namespace"] == **wanted)
         });
-        let names = short_list(retained.map(|volume| &volume.reference().name));
+        let names = short_list(retained.map(|volume| {
+            let claim = |field: &str| {
+                volume.value()["spec"]["claimRef"][field].as_str().unwrap_or_default()
+            };
+            format!(
+                "{} (of the claim {}/{})",
+                volume.reference().name,
+                claim("namespace"),
+                claim("name")
+            )
+        }));
         if !names.is_empty() && self.name.is_none() {
             print_diagnostic(&format!(
-                "note: these released volumes stay too, by their own reclaim policy: {names}; `firebreak backups --deleted` lists the deleted databases"
+                "note: these released volumes stay too, by their own reclaim policy: {names}; firebreak does not manage them"
             ));
         }
     }

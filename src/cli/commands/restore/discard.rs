@@ -92,16 +92,28 @@ impl Restorer<'_, '_> {
         }
         self.session.say(&format!("The copy {name} is discarded."))?;
         for volume in volumes {
-            let stored = client.list_one(&volume_ref(&volume)).await.ok().flatten();
-            if stored
-                .is_some_and(|own| own.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain")
-            {
-                self.session.say(&format!(
-                    "Its volume {volume} still has the data, because its reclaim policy is Retain. To delete that too:\n  \
-                     kubectl patch persistentvolume {volume} --patch '{{\"spec\":{{\"persistentVolumeReclaimPolicy\":\"Delete\"}}}}'"
-                ))?;
-            }
+            self.mention_if_retained(&volume).await?;
         }
         Ok(())
+    }
+
+    async fn mention_if_retained(&self, volume: &str) -> anyhow::Result<()> {
+        let lead = match self.session.client.list_one(&volume_ref(volume)).await {
+            Ok(Some(own)) if own.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain" => {
+                format!(
+                    "Its volume {volume} still has the data, because its reclaim policy is Retain. To delete that too:"
+                )
+            }
+            Ok(_) => return Ok(()),
+            // A team's role does not cover volumes.
+            Err(_) => format!(
+                "Its volume {volume} could not be read. If its reclaim policy is Retain, it still has the data, and an administrator deletes it with:"
+            ),
+        };
+        let patch = r#"{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#;
+        let flags = &self.session.flags;
+        self.session.say(&format!(
+            "{lead}\n  kubectl{flags} patch persistentvolume {volume} --patch '{patch}'"
+        ))
     }
 }
