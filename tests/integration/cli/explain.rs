@@ -38,6 +38,8 @@ fn each_class_of_name_is_explained() {
         ("lost with", &["LOST WITH is a column", "The smallest loss"]),
         ("Healthy", &["Every member is ready", "limits.database.state`: "]),
         ("off", &["archives no log"]),
+        ("-", &["there is no value"]),
+        ("Released", &["whose claim is gone"]),
         ("node", &["In `LOST WITH`", "Node is a kind"]),
         ("image.tag", &["is a value of the Helm chart."]),
         ("FIREBREAK_LISTEN", &["listen is a setting of the server."]),
@@ -56,6 +58,11 @@ fn each_class_of_name_is_explained() {
     ] {
         assert_output(&explain(&[name]), 0, expected);
     }
+}
+
+#[test]
+fn name_of_several_words_needs_no_quotes() {
+    assert_output(&explain(&["LOST", "WITH"]), 0, &["LOST WITH is a column"]);
 }
 
 #[test]

@@ -26,7 +26,8 @@ pub(crate) use pages::remedy_of_denial;
 #[derive(Debug, Clone, Args)]
 pub(crate) struct ExplainArgs {
     /// A name that firebreak prints or reads, or a topic. Without one, the topics are listed
-    name: Option<String>,
+    // Some columns have several words, which a user does not think to quote.
+    name: Vec<String>,
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
@@ -83,10 +84,12 @@ impl ExplainArgs {
         let mut all = pages::entries();
         all.extend(built_in::entries()?);
         all.extend(fields::kinds());
-        let Some(name) = self.name.as_deref().map(str::trim) else {
+        if self.name.is_empty() {
             self.write_topics(&all, out)?;
             return Ok(Outcome::Fine);
-        };
+        }
+        let words = self.name.join(" ");
+        let name = words.trim();
         let is_topic = all.iter().any(|entry| entry.topic.plural == name);
         let entries: Vec<Entry> = if is_topic {
             all.into_iter().filter(|entry| entry.topic.plural == name).collect()
