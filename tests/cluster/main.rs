@@ -198,6 +198,7 @@ const TESTS: &[Test] = tests! {
     run::supervise::tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
     run::supervise::breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
     run::native_faults::long: stress_pod_runs_on_the_pinned_node_and_is_removed;
+    run::denials::long: audited_job_of_a_run_is_listed_once;
     run::native_faults: stop_reverts_a_scale_down_while_firebreak_is_down;
     run::suites::long: thirty_databases_climb_through_a_change_of_leader,
         failures_stop_a_database_and_then_the_suite,

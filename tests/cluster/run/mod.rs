@@ -2,6 +2,7 @@
 
 pub(crate) mod aborts;
 pub(crate) mod databases;
+pub(crate) mod denials;
 pub(crate) mod evidence;
 pub(crate) mod native_faults;
 pub(crate) mod restores;

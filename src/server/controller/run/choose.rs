@@ -213,12 +213,15 @@ fn check_policies(
         (None, Some(fault)) => fault.violations(inventory, policies, context.now),
         (None, None) => Vec::new(),
     };
-    context.denials.record(loaded, &violations, context.now);
     let denying = violations
         .iter()
         .filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());
     let denying: Vec<String> =
         denying.map(|it| format!("{}: {}", it.reason_name(), it.message)).collect();
+    // The webhook records the audit findings on an object itself, once the run creates it.
+    if object.is_none() || !denying.is_empty() {
+        context.denials.record(loaded, &violations, context.now);
+    }
     if denying.is_empty() {
         Ok(())
     } else {

@@ -6,12 +6,15 @@ use jiff::Timestamp;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::DenialRecord;
 use crate::base::identity::REQUESTER;
+use crate::base::object::Object;
+use crate::base::request::{Request, User};
 use crate::cluster::k8s::stored_runs::LoadedRun;
-use crate::guard::judge::merge_violations;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::judge::Verdict;
+use crate::guard::policy::Violation;
 use crate::run::observed::TargetingErrorReason;
 use crate::run::sanctioned::KIND;
 use crate::server::webhook::denial_history::DenialHistory;
+use crate::server::webhook::denials::denial_record;
 
 /// The history, unless that is turned off.
 #[derive(Default)]
@@ -20,27 +23,16 @@ pub(super) struct RunDenials(pub(super) Option<DenialHistory>);
 impl RunDenials {
     /// Records the violations that deny a run, or else those that would without Audit mode.
     pub(super) fn record(&self, loaded: &LoadedRun, violations: &[Violation], now: Timestamp) {
-        let enforced = |enforcement: Enforcement| -> Vec<&Violation> {
-            let open = violations.iter().filter(|violation| violation.exempted_by.is_none());
-            open.filter(|violation| violation.enforcement == enforcement).collect()
-        };
-        let mut denying = enforced(Enforcement::Deny);
-        let audit = denying.is_empty();
-        if audit {
-            denying = enforced(Enforcement::Audit);
-            denying.retain(|violation| violation.code() != ReasonCode::SuspectedChaos);
-        }
-        if denying.is_empty() {
+        let request = Request::create(Object::clone(&loaded.stored.object), User::named(""));
+        let verdict = Verdict::of(&request, violations.to_vec());
+        let Some(of_request) = denial_record(&request, &verdict, now) else {
             return;
-        }
-        let merged = merge_violations(denying.iter().copied());
-        let messages: Vec<&str> = merged.iter().map(|own| own.violation.message.as_str()).collect();
-        let policies = denying.iter().map(|violation| violation.policy.clone());
+        };
         let denial = DenialRecord {
-            audit,
-            reasons: denying.iter().map(|violation| violation.reason_name().to_owned()).collect(),
-            policies: policies.filter(|policy| !policy.is_empty()).collect(),
-            ..denial_of(loaded, &messages.join("; "), now)
+            audit: of_request.audit,
+            reasons: of_request.reasons,
+            policies: of_request.policies,
+            ..denial_of(loaded, &of_request.message, now)
         };
         self.add(loaded, denial);
     }
