@@ -138,8 +138,9 @@ impl DataLoss<'_> {
         } else if !volumes.is_empty() {
             lines.push("its disk stays, so save the PersistentVolume first, and create it again afterwards".to_owned());
         } else if !way.new_logins.is_empty() {
+            // A Secret that a user has created has no owner, and stays. firebreak cannot tell, because it reads no Secret.
             lines.push(format!(
-                "if an administrator brings it back with {command}, clients get a new password, unless you save {} first",
+                "if an administrator brings it back with {command}, clients may get a new password, unless you save {} first",
                 list(&way.new_logins)
             ));
         } else {
