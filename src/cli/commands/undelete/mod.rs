@@ -1,7 +1,7 @@
 //! `firebreak undelete`: brings a deleted database back.
 //!
 //! `choose` finds its record, `unrecorded` stands in for one that is gone, and `remains` what is left of it. The planner of the assessment decides which members
-//! start, and `plan` turns that into objects. `successor` and `obstacles` say what the user has to do first. `steps` makes
+//! start, `plan` turns that into objects, and `plan_text` shows them. `successor` and `obstacles` say what the user has to do first. `steps` makes
 //! the writes, each of which first looks whether it has been made, and `next_steps` says what is left to do. `inspect`
 //! reads volumes to find the primary.
 
@@ -9,6 +9,7 @@ mod choose;
 mod unrecorded;
 mod remains;
 mod plan;
+mod plan_text;
 mod successor;
 mod obstacles;
 mod wait;

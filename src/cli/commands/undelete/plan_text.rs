@@ -1,0 +1,90 @@
+//! Says what a plan will do, before the user agrees to it.
+
+use super::plan::{Binding, Plan, Starter};
+use super::wait::is_going;
+use super::{Source, Undeleter};
+use crate::base::object::{Object, ObjectRef};
+use crate::model::assessment::Start;
+use crate::operators::CompanionKinds;
+
+impl Undeleter<'_, '_> {
+    /// Returns the objects of a plan that have outlived the database, or that an earlier run has created.
+    pub(super) async fn existing<'p>(&self, plan: &'p Plan<'_>) -> Vec<&'p ObjectRef> {
+        let mut existing = Vec::new();
+        for object in plan.objects.iter().map(Object::reference) {
+            // The check of the prerequisites explains a kind that cannot be read.
+            if let Ok(Some(present)) = self.get(object).await
+                && !is_going(&present, plan.record)
+            {
+                existing.push(object);
+            }
+        }
+        existing
+    }
+}
+
+impl Plan<'_> {
+    /// `existing` are those of its objects that need not be created.
+    pub(super) fn describe(&self, existing: &[&ObjectRef]) -> String {
+        let source = match self.source {
+            Source::Volumes => "its volumes",
+            Source::Backup => "its backup, without the last writes",
+        };
+        let mut lines = vec![
+            format!("\nPlan: bring it back from {source}."),
+            format!(
+                "  create the namespace {} if it is gone, and give it its labels back",
+                self.record.namespace
+            ),
+        ];
+        for Binding { own, claim } in &self.bindings {
+            let purpose = if *claim == own.recorded.claim {
+                String::new()
+            } else {
+                format!(", so that the data of {} starts first", own.recorded.member)
+            };
+            lines.push(format!(
+                "  bind the volume {} to the claim {claim}{purpose}",
+                own.recorded.volume
+            ));
+        }
+        for object in self.objects.iter().map(Object::reference) {
+            if existing.contains(&object) {
+                lines.push(format!("  keep {object}, which exists"));
+            } else {
+                lines.push(format!("  create {object}"));
+            }
+        }
+        if let (Start::Alone(member), Starter::Firebreak) = (&self.start, &self.starter)
+            && self.record.volumes.iter().any(|own| !["", member].contains(&own.member.as_str()))
+        {
+            lines.push(format!("  start {member} first, and let the other members copy it"));
+        }
+        if self.objects.iter().any(CompanionKinds::is_schedule) {
+            lines.push("  start a new backup".to_owned());
+        }
+        if self.spare > 0 {
+            lines.push(format!(
+                "  leave its other volumes ({}) as they are, as a second chance",
+                self.spare
+            ));
+        }
+        match &self.starter {
+            Starter::Helm(release) => {
+                lines.push(format!("  leave it to you to install the Helm release {release}"));
+            }
+            Starter::Sync(deployer) => {
+                lines.push(format!("  leave it to its sync to create it ({deployer})"));
+            }
+            Starter::User => lines.push("  leave it to you to apply its manifest".to_owned()),
+            Starter::Firebreak | Starter::AlreadyCreated => {}
+        }
+        if !self.has_rule && self.start == Start::ByHand {
+            lines.push("To start from one member alone instead, and leave the other volumes untouched, add --primary MEMBER.".to_owned());
+        }
+        for field in self.left_out {
+            lines.push(format!("Not in the record, because it may be a credential: {field}"));
+        }
+        lines.join("\n")
+    }
+}
