@@ -147,7 +147,7 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
         .into_iter()
         .flat_map(|run| run.violations)
         .filter(|violation| violation.code().traits().depends_on == DependsOn::Request)
-        .map(|violation| locate(violation, runs.sanctioned));
+        .map(|violation| locate(violation, runs.sanctioned, false));
     Ruling {
         verdict: Verdict {
             headline: vec![ImpactSummary::from(PODS_NOT_IN_FILES)],
@@ -185,7 +185,9 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
         let own = std::mem::take(&mut run.violations)
             .into_iter()
             .filter(|violation| holds_at_run_time(violation, runs.sanctioned));
-        for violation in own.map(|violation| locate(violation, runs.sanctioned)) {
+        let mut impacts = run.assessment.iter().flat_map(|assessment| &assessment.blast.impacts);
+        let is_alone = impacts.any(|impact| impact.primary && impact.size == 1);
+        for violation in own.map(|violation| locate(violation, runs.sanctioned, is_alone)) {
             if !violations.contains(&violation) {
                 violations.push(violation);
             }
@@ -205,11 +207,16 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
     Ok(worst)
 }
 
-/// Points a violation of a run at the field of the experiment that resolves it.
-fn locate(mut violation: Violation, sanctioned: &CompiledExperiment) -> Violation {
+/// Points a violation of a run at the field of the experiment that resolves it. `is_alone` says that the primary which it
+/// hits is the only member.
+fn locate(mut violation: Violation, sanctioned: &CompiledExperiment, is_alone: bool) -> Violation {
     let is_about_role =
         [ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew].contains(&violation.code());
-    if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
+    if is_about_role && is_alone {
+        "spec.targets".clone_into(&mut violation.field);
+        "the database has no standby to hit or to promote: add one first"
+            .clone_into(&mut violation.remedy);
+    } else if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
         "spec.targets".clone_into(&mut violation.field);
         "set it to Replicas".clone_into(&mut violation.remedy);
         if violation.code() == ReasonCode::PrimaryAtRisk {

@@ -6,7 +6,7 @@ use std::io::Write;
 use serde::Serialize;
 
 use super::NOT_EVALUATED;
-use super::verdicts::{CheckOutput, LocatedVerdict, UNJUDGED};
+use super::verdicts::{CheckOutput, LocatedVerdict};
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::backup_defaults::BackupPreview;
@@ -75,7 +75,7 @@ impl CheckOutput {
                 ..ReportEntry::from_verdict(&tree, source, positions, verdict)
             };
             if judged.is_unjudged() && matches!(entry.ending, EntryStatus::Fine(_)) {
-                entry.ending = EntryStatus::Fine(UNJUDGED);
+                entry.ending = EntryStatus::Fine(judged.unjudged_label());
             }
             if *lacks_pods && !self.requires_world {
                 let location = entry.place.clone();

@@ -7,6 +7,9 @@ use crate::chaos::{self, Lifetime, TOOL_GROUPS};
 use crate::guard::judge::Decision;
 use crate::guard::policy::{did_you_mean, nearest};
 
+/// What the text says of an experiment whose runs would all be skipped.
+pub(super) const CANNOT_RUN: &str = "cannot run";
+
 /// Returns why a ruling says nothing about what its object would do. Pods that the files lack are reported apart.
 pub(super) fn cause(request: &Request, ruling: &Ruling) -> Option<String> {
     let verdict = &ruling.verdict;
@@ -17,7 +20,7 @@ pub(super) fn cause(request: &Request, ruling: &Ruling) -> Option<String> {
         return unknown_group(&request.target);
     }
     match &ruling.gap {
-        Some(Gap::NoRun(cause) | Gap::Obstacle(cause)) => Some(format!("it cannot run: {cause}")),
+        Some(Gap::NoRun(cause) | Gap::Obstacle(cause)) => Some(format!("it {CANNOT_RUN}: {cause}")),
         Some(Gap::PodsNotInFiles | Gap::TargetNotInFiles(_)) => None,
         None => {
             let assessed = verdict.assessment.as_ref()?;

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use super::old_findings::Behavior;
+use super::unjudged::CANNOT_RUN;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::shell::shell_quote;
 use crate::chaos::{Fault, Namespaces};
@@ -27,8 +28,7 @@ use crate::guard::policy::{Enforcement, Violation, did_you_mean, nearest};
 use crate::model::inventory::Inventory;
 use crate::run::{sanctioned, suite};
 
-/// What the text says of an object in the place of "is allowed".
-pub(super) const UNJUDGED: &str = "could not be judged";
+const UNJUDGED: &str = "could not be judged";
 
 /// A verdict and the location of its object.
 pub(in crate::cli::commands) struct LocatedVerdict {
@@ -217,14 +217,18 @@ impl CheckOutput {
         summary.failed -= self.unjudged_failures;
         let others = self.diagnostics
             + self.remarks.iter().filter(|remark| remark.starts_with("warning: ")).count();
-        let unjudged = self.judged.iter().filter(|judged| judged.unjudged.is_some()).count();
+        let unjudged = |label: &'static str| {
+            let all = self.judged.iter().filter(|judged| judged.unjudged.is_some());
+            (all.filter(|judged| judged.unjudged_label() == label).count(), label)
+        };
         let passed =
             self.judged.iter().filter(|it| it.verdict.passed.is_some() && it.unjudged.is_none());
         let further = [
             (passed.count(), "not judged"),
             (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
-            (unjudged, "could not be judged"),
+            unjudged(UNJUDGED),
+            unjudged(CANNOT_RUN),
             (self.unrendered.len(), "not rendered"),
             (self.risks.as_ref().map_or(0, |risks| risks.count), "new high or critical risks"),
             (others, if others == 1 { "other warning" } else { "other warnings" }),
@@ -309,13 +313,23 @@ impl LocatedVerdict {
         self.lacks_pods || self.unjudged.is_some()
     }
 
+    /// Returns what the text says of an unjudged object in the place of "is allowed".
+    pub(super) fn unjudged_label(&self) -> &'static str {
+        let cause = self.unjudged.as_deref().unwrap_or_default();
+        if cause.strip_prefix("it ").is_some_and(|rest| rest.starts_with(CANNOT_RUN)) {
+            CANNOT_RUN
+        } else {
+            UNJUDGED
+        }
+    }
+
     /// Corrects the first line of a verdict's text, if that calls an object allowed which could not be judged.
     pub(super) fn without_approval(&self, text: String) -> String {
         if !self.is_unjudged() || self.verdict.decision == Decision::Deny || text.is_empty() {
             return text;
         }
         let (_, rest) = text.split_once('\n').unwrap_or_default();
-        format!("{} {UNJUDGED}\n{rest}", self.verdict.subject)
+        format!("{} {}\n{rest}", self.verdict.subject, self.unjudged_label())
     }
 
     fn write_text(&self, out: &mut dyn Write, exempt: &str) -> anyhow::Result<()> {

@@ -25,7 +25,7 @@ fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
         (&elsewhere, &[][..], "were not evaluated"),
         (&elsewhere, &["--world=cluster.json"], "matches no pods"),
         (&misspelled, &[], "did you mean `chaos-mesh.org`"),
-        (&without_target, &["--world=cluster.json"], "cannot run"),
+        (&without_target, &["--world=cluster.json"], "1 cannot run"),
     ] {
         repository.write(KILL_FILE, chaos);
         let strict = check(&repository, &[&["apps"], flags].concat());
@@ -38,6 +38,20 @@ fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
             assert_lacks(&output, "unreadable");
         }
     }
+}
+
+#[test]
+fn advice_does_not_aim_an_experiment_at_replicas_that_do_not_exist() {
+    let spec = json!({"hypothesis": "It recovers.", "database": {"kind": "Cluster", "name": "orders"}, "targets": "Primary", "native": {"podDelete": {}}});
+    let repository = repository();
+    repository.write(
+        KILL_FILE,
+        &object("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec})),
+    );
+    repository.write("cluster.json", &snapshot(World::cnpg(1), &[]));
+    let output = check(&repository, &[KILL_FILE, "--world=cluster.json"]);
+    assert_output(&output, 1, &["no standby to hit or to promote"]);
+    assert_lacks(&output, "set it to Replicas");
 }
 
 #[test]
