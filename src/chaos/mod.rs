@@ -301,6 +301,11 @@ pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     readers.chain(CHANGE_READERS.iter().map(|(group, kind, _)| (*group, *kind)))
 }
 
+/// Whether firebreak reads a kind only to find chaos. Argo's group also has Rollouts, which are workloads.
+pub(crate) fn is_tool_kind(group: &str, kind: &str) -> bool {
+    TOOL_GROUPS.contains(&group) || group == argo::GROUP && kind.contains("Workflow")
+}
+
 /// API groups of chaos tools, whose objects serve only for chaos.
 pub(crate) const TOOL_GROUPS: &[&str] = &[
     CHAOS_MESH,

@@ -56,6 +56,9 @@ pub struct LiveClusterArgs {
     /// Whether the command itself reports the kinds that it may not list.
     #[arg(skip)]
     pub(super) reports_gaps: bool,
+    /// Whether the answer does not depend on chaos, so that the user needs no permission for the chaos tools.
+    #[arg(skip)]
+    pub(crate) skips_chaos: bool,
     /// The objects of a repository's cluster, which stand in for a live one.
     #[arg(skip)]
     pub(crate) deployed: Option<std::sync::Arc<super::manifest::ManifestSet>>,
@@ -167,7 +170,8 @@ impl LiveClusterArgs {
         is_for_one_database: bool,
     ) -> anyhow::Result<LiveClusterState> {
         let is_wanted = |it: &ServedKind| {
-            if is_for_one_database && crate::chaos::TOOL_GROUPS.contains(&it.group.as_str()) {
+            if (is_for_one_database || self.skips_chaos) && chaos::is_tool_kind(&it.group, &it.kind)
+            {
                 return false;
             }
             options.with_policies
@@ -214,17 +218,23 @@ impl LiveClusterArgs {
             // The user may read that namespace, however many kinds of other tools the cluster has.
             list_errors::print(errors);
         } else {
-            list_errors::report(errors, kinds)?;
+            list_errors::report(errors, kinds, self.team())?;
         }
-        for profile in options.profiles {
-            state.cluster.put_borrowed(profile);
+        self.add_unlisted(&mut state.cluster, options.profiles)?;
+        Ok(state)
+    }
+
+    /// Adds the user's own profiles, and the namespace of a team, which may not list namespaces.
+    fn add_unlisted(&self, cluster: &mut ClusterCache, profiles: &[Object]) -> anyhow::Result<()> {
+        for profile in profiles {
+            cluster.put_borrowed(profile);
         }
         if let Some(name) = &self.team {
             let namespace =
                 json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}});
-            state.cluster.put(Object::new(namespace)?);
+            cluster.put(Object::new(namespace)?);
         }
-        Ok(state)
+        Ok(())
     }
 
     /// Lists each kind that verdicts depend on and that `filter` accepts. `put` adds each object to

@@ -214,6 +214,26 @@ fn finalizer_that_empties_the_bucket_loses_a_backup_with_its_namespace() {
 }
 
 #[test]
+fn store_in_the_cluster_may_share_a_node_that_was_not_read() {
+    let api = "postgresql.cnpg.io/v1";
+    let store = json!({"destinationPath": "s3://backups", "endpointURL": "http://s3.storage.svc.cluster.local"});
+    let labels = json!({"cnpg.io/cluster": "orders", "cnpg.io/podRole": "instance"});
+    let objects = vec![
+        json!({"apiVersion": api, "kind": "Cluster", "metadata": {"name": "orders", "namespace": "shop"},
+            "spec": {"instances": 1, "backup": {"barmanObjectStore": store}},
+            "status": {"lastSuccessfulBackup": "2026-11-24T02:00:00Z", "conditions": [{"type": "ContinuousArchiving", "status": "True"}]}}),
+        json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "orders-1", "namespace": "shop", "labels": labels},
+            "spec": {"nodeName": "a"}, "status": {"phase": "Running"}}),
+    ];
+    let unread = Case { objects, now: "2026-11-24T10:00:00Z" };
+    let read = unread.and(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}}));
+    for (case, expected) in [(unread, "node?"), (read, "cluster")] {
+        let report = case.run("backups --world=in.json -ojson").json();
+        assert_eq!(report["databases"][0]["outlives"]["lostWith"], expected, "{report}");
+    }
+}
+
+#[test]
 fn failing_archive_is_a_problem_without_the_archiver_flag() {
     Case::read("archive-fails-without-the-flag/world").has_problem("WAL archiving is failing");
 }

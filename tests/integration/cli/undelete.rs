@@ -231,3 +231,20 @@ async fn database_whose_claims_were_deleted_after_it_has_one_row_that_says_kept(
     let rows: Vec<&str> = table.lines().filter(|line| line.starts_with("shop")).collect();
     assert!(matches!(rows[..], [row] if row.contains(" kept ")), "{table}");
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn record_of_a_database_that_is_back_has_no_manifest_to_apply() {
+    let resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &json!({"instances": 1}));
+    for is_back in [false, true] {
+        let mut objects = deleted("postgresql", &[&resource], &["db-1"]);
+        let record = &mut objects[0]["spec"]["database"];
+        record["restored"] = is_back.into();
+        record["backup"] = json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
+        let output = start(objects).await.run("backups --deleted shop/db");
+        assert_output(&output, 0, &["s3://backups"]);
+        assert_eq!(output.out.contains("It runs again"), is_back, "{}", output.out);
+        for advice in ["kind: Cluster", "firebreak undelete shop/db"] {
+            assert_eq!(output.out.contains(advice), !is_back, "{}", output.out);
+        }
+    }
+}

@@ -229,24 +229,41 @@ fn details(records: &[&DeletionRecord], states: &States<'_>) -> anyhow::Result<S
         "databases of this name were deleted in {}, expected NAMESPACE/NAME",
         namespaces.join(" and ")
     );
+    let name = format!("{}/{}", records[0].namespace, records[0].name);
+    let is_back =
+        |record: &DeletionRecord| states.get(record.uid.as_str()) == Some(&"brought back");
     let mut lines = Vec::new();
     for record in records.iter().rev() {
         lines.push(format!("At {:.0}:", record.time.0));
-        lines.extend(record.summary().iter().map(|line| format!("  {line}")));
+        // The summary would otherwise advise `undelete` for a database that is back.
+        let data_kept = record.data_kept && !is_back(record);
+        let summary = DeletionRecord { data_kept, ..DeletionRecord::clone(record) }.summary();
+        lines.extend(summary.iter().map(|line| format!("  {line}")));
         lines.extend(
             states.get(record.uid.as_str()).map(|state| format!("  The database: {state}")),
         );
     }
     let mut lives = records
         .iter()
-        .map(|record| record.uid.as_str())
-        .filter(|uid| !uid.is_empty() && states.get(uid) != Some(&"brought back"));
+        .filter(|record| !record.uid.is_empty() && !is_back(record))
+        .map(|record| record.uid.as_str());
     let is_ambiguous = lives.next().is_some_and(|latest| lives.any(|other| other != latest));
     if is_ambiguous {
-        let name = format!("{}/{}", records[0].namespace, records[0].name);
         lines.extend([String::new(), format!("Several databases had this name, and a later one may have started empty. `firebreak undelete {name}` lets you choose.")]);
     }
-    let newest = records.iter().find_map(|record| record.backup.as_ref()).filter(|_| !is_ambiguous);
+    // Its manifests have the name of the database, and would change the one that runs.
+    let runs_again =
+        records.iter().find(|record| !record.uid.is_empty()).is_some_and(|latest| is_back(latest));
+    if runs_again {
+        lines.extend([
+            String::new(),
+            format!(
+                "It runs again. For its data at an earlier time, see `firebreak restore {name}`."
+            ),
+        ]);
+    }
+    let newest = records.iter().find_map(|record| record.backup.as_ref());
+    let newest = newest.filter(|_| !is_ambiguous && !runs_again);
     let mut objects = String::new();
     if let Some(backup) = newest {
         lines.push(String::new());

@@ -98,8 +98,9 @@ impl BackupsArgs {
         let overrides = PolicyOverride::read(&self.policy)?;
         let namespace = self.namespace.as_deref();
         let name = self.name.as_deref();
-        let inventory =
-            self.cluster.read_visible_inventory(overrides.profiles(), namespace, name)?;
+        let mut cluster = self.cluster.clone();
+        cluster.live.skips_chaos = true;
+        let inventory = cluster.read_visible_inventory(overrides.profiles(), namespace, name)?;
         let groups = self.labels.narrow(select(&inventory, namespace, name)?, &inventory)?;
         let now = self.now.unwrap_or_else(Timestamp::now);
         let groups = groups.into_iter();

@@ -93,18 +93,25 @@ impl From<Survival> for Outlives {
 
 impl Outlives {
     /// Names a node or zone in place of the cluster, if that holds both the data and its backups.
-    fn with_placement(self, database: Assessment<'_>) -> Self {
+    fn with_placement(self, database: Assessment<'_>, inventory: &Inventory) -> Self {
+        if self.namespace != Some(true) || self.cluster != Some(false) {
+            return self;
+        }
         for scenario in [Scenario::Node, Scenario::Zone] {
-            if self.namespace == Some(true)
-                && self.cluster == Some(false)
-                && let Remains::Nothing(cause) = database.remains(scenario)
-            {
+            if let Remains::Nothing(cause) = database.remains(scenario) {
                 return Self {
                     lost_with: Some(scenario.name().to_owned()),
                     cause: Some(cause),
                     ..self
                 };
             }
+        }
+        // A team reads neither the nodes nor the pods of a store in another namespace.
+        let mut nodes = database.group.members.iter().filter_map(|pod| inventory.pod(*pod).node);
+        if nodes.any(|node| !inventory.node(node).known) {
+            let cause =
+                self.cause.as_ref().map(|cause| format!("{cause}, and the nodes were not read"));
+            return Self { lost_with: Some("node?".to_owned()), cause, ..self };
         }
         self
     }
@@ -220,7 +227,7 @@ impl DatabaseBackups {
             }),
             outlives: database
                 .best_survival(rule.thresholds().max_age)
-                .map(|survival| Outlives::from(survival).with_placement(database)),
+                .map(|survival| Outlives::from(survival).with_placement(database, inventory)),
             evidence: backup.map(|backup| match database.evidence(*backup) {
                 Evidence::Restored => BackupEvidence::Restored,
                 Evidence::Recorded => BackupEvidence::Recorded,

@@ -111,7 +111,7 @@ impl Listing<'_> {
             );
         }
         Some(format!(
-            "Nothing shows that the data of {name} is anywhere else. `firebreak undelete {name}` says what it would get back.\nIf that data may be lost, add --include-only-copy for the command that destroys it."
+            "Nothing shows that the last writes of {name} are anywhere else. `firebreak undelete {name}` says what it would get back.\nIf that data may be lost, add --include-only-copy for the command that destroys it."
         ))
     }
 
