@@ -11,6 +11,7 @@ use clap::{ArgMatches, Command, FromArgMatches};
 use super::completion::Completion;
 use super::flags::{CommandLine, NO_HEADERS, REQUEST_TIMEOUT};
 use super::{Cli, command, help};
+use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::terminal::output::Conversion;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::{Outcome, columns};
@@ -27,6 +28,8 @@ const PLUGIN_COMPLETION: &str = "kubectl_complete-firebreak";
 /// What the process was started for.
 pub(super) enum Invocation {
     Command(Cli),
+    /// A command that prints text about the cluster of this context, which is not the current one.
+    CommandInOtherContext(Cli, String),
     /// A command whose JSON output is to be printed in another form.
     ConvertedCommand(Cli, Conversion),
     /// A request for completions, with its response.
@@ -98,6 +101,10 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
         columns::leave_out_headers();
     }
     let mut formats = matches.try_get_raw("format").ok().flatten().into_iter().flatten();
+    let is_text = formats.clone().all(|format| format == "text" || format == "wide");
+    if is_text && let Some(context) = other_context(matches) {
+        return Ok(Invocation::CommandInOtherContext(cli, context));
+    }
     match formats.find_map(|format| Conversion::named(format.to_str()?)) {
         None => Ok(Invocation::Command(cli)),
         Some(_) if matches.try_contains_id("file").unwrap_or_default() => {
@@ -107,6 +114,15 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
         }
         Some(conversion) => Ok(Invocation::ConvertedCommand(cli, conversion)),
     }
+}
+
+/// Returns the context that `--context` names, unless that is the current one.
+fn other_context(matches: &ArgMatches) -> Option<String> {
+    let named = matches.try_get_one::<String>("context").ok()?.filter(|name| !name.is_empty())?;
+    let mut unnamed = LiveClusterArgs::default();
+    unnamed.kubeconfig = matches.try_get_one::<PathBuf>("kubeconfig").ok()?.cloned();
+    let current = unnamed.with_context_name().context?;
+    (current != *named).then(|| named.clone())
 }
 
 fn innermost(matches: &ArgMatches) -> &ArgMatches {

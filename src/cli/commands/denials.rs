@@ -201,9 +201,10 @@ impl DenialsArgs {
             }
             TableFormat::Text | TableFormat::Wide if rows.is_empty() => {
                 let since = format_duration(self.since);
+                let kind = if self.audit { "audited denials" } else { "denials" };
                 writeln!(
                     out,
-                    "no denials found in the last {since}, among {}",
+                    "no {kind} found in the last {since}, among {}",
                     sanitize_text(&searched)
                 )?;
             }

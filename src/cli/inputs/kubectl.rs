@@ -29,6 +29,16 @@ impl ClusterFlags {
         Self { live: flags.concat(), world: String::new() }
     }
 
+    /// Like [`Self::of`], and also names the impersonated user, for the next steps of a command that acts as that user.
+    pub(crate) fn with_user(live: &LiveClusterArgs) -> Self {
+        let user = live.read_as.iter().map(|name| format!(" --as {}", shell_quote(name)));
+        let groups =
+            live.read_as_group.iter().map(|name| format!(" --as-group {}", shell_quote(name)));
+        let mut flags = Self::of(live);
+        flags.live.extend(user.chain(groups));
+        flags
+    }
+
     pub(crate) fn of_world(paths: &[String]) -> Self {
         let flags: Vec<String> =
             paths.iter().map(|path| format!(" --world {}", shell_quote(path))).collect();

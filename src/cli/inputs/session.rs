@@ -65,7 +65,7 @@ impl Session<'_> {
         live.try_with_client(async |client| {
             let session = Session {
                 client: DynamicClient::new(client),
-                flags: ClusterFlags::of(live),
+                flags: ClusterFlags::with_user(live),
                 out: RefCell::new(&mut *out),
             };
             match command(&session).await {

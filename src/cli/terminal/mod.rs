@@ -5,6 +5,7 @@ pub mod sanitize;
 pub(crate) mod columns;
 pub(crate) mod yaml_text;
 pub(crate) mod output;
+pub(crate) mod other_context;
 
 use clap::ValueEnum;
 

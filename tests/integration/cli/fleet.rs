@@ -276,3 +276,19 @@ async fn replica_cluster_is_linked_only_on_evidence() {
         assert_eq!(is_in_one_region, !is_linked, "{risks:#}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn command_without_a_context_gets_a_note_if_another_context_was_read() {
+    let fleet = Fleet::of_examples().await;
+    for (flags, has_note) in
+        [("--context=us", true), ("--context=eu", false), ("--context=us --output=json", false)]
+    {
+        let output = fleet.run(&format!("backups --deleted shop/db {flags}"), 2);
+        assert!(output.err.contains("`firebreak backups --deleted` lists all"), "{}", output.err);
+        let note = "note: add --context us to each command above";
+        assert_eq!(output.err.contains(note), has_note, "{flags}: {}", output.err);
+    }
+    let without_advice = fleet.run("denials --audit --context=us", 0);
+    assert!(without_advice.out.contains("no audited denials"), "{}", without_advice.describe());
+    assert!(!without_advice.err.contains("add --context"), "{}", without_advice.err);
+}

@@ -117,6 +117,29 @@ async fn restore_needs_no_permission_for_chaos() {
     assert!(!output.err.contains("workflows"), "{}", output.err);
 }
 
+#[tokio::test(flavor = "multi_thread")]
+async fn team_lists_its_backups_without_a_permission_for_chaos() {
+    let mut objects = cnpg();
+    for (version, kinds) in [
+        ("chaos-mesh.org/v1alpha1", &["Schedule", "Workflow", "WorkflowNode"][..]),
+        ("litmuschaos.io/v1alpha1", &["ChaosEngine", "ChaosExperiment", "ChaosSchedule"]),
+        ("argoproj.io/v1alpha1", &["Workflow", "CronWorkflow", "WorkflowTemplate"]),
+    ] {
+        objects.extend(kinds.iter().map(|kind| object(version, kind, "a", json!({}))));
+    }
+    let cluster = StoredCluster::start(objects).await;
+    for path_end in
+        ["/api/v1/pods", "schedules", "workflows", "nodes", "engines", "experiments", "templates"]
+    {
+        cluster.forbid(path_end);
+    }
+    let output = cluster.run("backups --namespace=shop");
+    assert!(output.out.contains("LAST BACKUP"), "{}", output.describe());
+    assert!(!output.err.contains("forbidden"), "{}", output.err);
+    // How many members a database may lose does depend on live chaos.
+    assert_output(&cluster.run("databases --namespace=shop"), 2, &["firebreak-viewer"]);
+}
+
 /// The plugin can take minutes to list a completed backup in the status of its ObjectStore.
 #[tokio::test(flavor = "multi_thread")]
 async fn unconfirmed_backup_promises_no_time_before_the_database() {
@@ -292,7 +315,11 @@ async fn other_database_gets_the_way_that_its_operator_documents() {
 async fn discard_names_a_volume_that_may_keep_the_data() {
     let first = StoredCluster::start(cnpg()).await;
     first.control(start_restored);
-    assert_output(&first.run(&format!("{TO} --yes --as=ann --as-group=shop")), 0, &["is ready"]);
+    assert_output(
+        &first.run(&format!("{TO} --yes --as=ann --as-group=shop")),
+        0,
+        &["is ready", "--discard --kubeconfig kubeconfig --as ann --as-group shop"],
+    );
     let copy = first.find("/clusters/restore-");
     let name = copy["metadata"]["name"].as_str().unwrap();
     let fields =

@@ -72,7 +72,7 @@ fn only_reported(set: &PolicySet, inventory: &Inventory) -> Option<Finding> {
     let covers = |policies: &[&Policy], group: &Group| {
         policies.iter().any(|policy| policy.protects.covers(group, &[], inventory))
     };
-    let groups = inventory.groups().map(|(_, group)| group);
+    let groups = inventory.groups().map(|(_, group)| group).filter(|group| !group.is_scratch);
     let open = groups.filter(|group| covers(&lenient, group) && !covers(&denying, group));
     let (databases, workloads): (Vec<_>, Vec<_>) = open.partition(|group| group.database.is_some());
     let status = if databases.is_empty() && workloads.is_empty() && !denying.is_empty() {

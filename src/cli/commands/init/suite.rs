@@ -67,7 +67,10 @@ impl JudgeArgs {
             omitted.push(format!("{CHAOS_MESH_PARTITION}: Chaos Mesh is not installed, and the step partition cuts replication only with some network plugins"));
         }
         if suites.is_empty() {
-            print_diagnostic(&format!("no suite can run:\n  {}", omitted.join("\n  ")));
+            print_diagnostic(&format!(
+                "no suite can run:\n  {}\nEach suite begins with the loss of a replica, so its databases need at least two members. `firebreak explain REASON` says what to do about each reason.",
+                omitted.join("\n  ")
+            ));
             return Ok(Outcome::Denied);
         }
         write!(out, "{INTRODUCTION}")?;

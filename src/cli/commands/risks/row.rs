@@ -101,7 +101,11 @@ impl Row<'_> {
             )
             .chain(self.fix_lines("fix"))
             .chain(commands.map(|change| format!("  {}", changes::command(change, self.flags))))
-            .chain(finding.proof.map(|proof| format!("experiment: {}", proof.describe(self.group))))
+            .chain(finding.proof.map(|proof| {
+                let mut steps = [proof.describe(self.group)];
+                self.flags.add_to_steps(&mut steps);
+                format!("experiment: {}", steps.concat())
+            }))
             .map(|line| escape_to_one_line(&line))
             .collect()
     }
