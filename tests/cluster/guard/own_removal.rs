@@ -42,7 +42,8 @@ pub(crate) fn removal_of_a_guard_warns_notifies_and_fails_the_doctor(cluster: &T
         });
         let advice = doctor(1, "next step     apply BlastRadiusPolicy keep again");
         let (_, command) = advice.split_once("`echo '").unwrap();
-        let (policy, _) = command.split_once("' | kubectl create --filename -`").unwrap();
+        let create = format!("' | kubectl {} create --filename -`", live.replacen('=', " ", 1));
+        let (policy, _) = command.split_once(&create).unwrap();
         cluster.kubectl(&["create", "--filename=-"]).input(policy).succeeds();
         doctor(0, "data          enforced for 1 of 1 database");
         assert_eq!(receiver.requests("/slack", "Guard removed").len(), 1);
