@@ -61,7 +61,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn team_is_told_to_ask_for_a_binding_in_its_namespace() {
+    fn error_for_one_namespace_recommends_a_role_binding() {
         let errors = vec!["forbidden".to_owned(); 22];
         let message = report(errors, 40, Some("shop")).unwrap_err().to_string();
         assert!(

@@ -8,7 +8,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 static HAS_BARE_COMMAND: AtomicBool = AtomicBool::new(false);
 
-/// Notes whether a text has a command that names no context.
+/// Records whether the output contains a command without `--context`.
 pub(super) fn observe(text: &str) {
     if text.lines().any(has_bare_command) {
         HAS_BARE_COMMAND.store(true, Ordering::Relaxed);
