@@ -1,14 +1,14 @@
 //! The types of firebreak's custom resources. Everything that is serialized here is stable API.
 
 pub(crate) mod reason_traits;
-pub(crate) mod reason;
-pub(crate) mod common;
-pub(crate) mod policy;
+pub mod reason;
+pub mod common;
+pub mod policy;
 pub mod profile;
 pub mod restore_test;
 pub mod backup_defaults;
 pub mod ledger;
-pub(crate) mod experiment;
+pub mod experiment;
 pub mod stop;
 pub mod history;
 pub mod notification;

@@ -51,8 +51,6 @@ use record::Record;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
 
-pub use crate::compat::api_paths::backup::*;
-pub use crate::compat::core_paths::backup::*;
 pub use crate::operators::COMPANIONS;
 
 /// A database kind that supports backup injection.

@@ -7,8 +7,6 @@ use serde_json::{Value, json};
 use crate::base::glob::Syntax;
 use crate::base::object::{Object, ObjectRef};
 
-pub use crate::compat::core_paths::request::*;
-
 /// Operation of an admission request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Operation {

@@ -4,8 +4,6 @@
 use crate::base::object::{Field, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
 
-pub use crate::compat::core_paths::selector_text::*;
-
 /// Error for a string that Kubernetes would reject as a label selector.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]

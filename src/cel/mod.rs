@@ -46,7 +46,5 @@ pub use program::Program;
 pub use types::{RecordType, Type};
 pub use value::{Text, Value};
 
-pub use crate::compat::core_paths::cel::*;
-
 #[cfg(test)]
 mod tests;

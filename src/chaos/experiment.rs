@@ -6,8 +6,6 @@ use super::network_policy::NetworkPolicy;
 use super::target::{NodeTarget, SetGrouping, Target};
 use crate::base::object::{ObjectRef, Unreadable};
 
-pub use crate::compat::core_paths::fault_experiment::*;
-
 /// The faults that one chaos object may have live at the same time.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Experiment {

@@ -82,8 +82,6 @@ pub use crate::base::object::Unreadable;
 
 use crate::base::object::{Object, ObjectRef};
 
-pub use crate::compat::core_paths::fault::*;
-
 const CHAOS_MESH: &str = "chaos-mesh.org";
 /// Also the API group of TiDB Operator, whose databases are not chaos objects.
 const CHAOS_MESH_LEGACY: &str = "pingcap.com";

@@ -4,8 +4,6 @@ use super::writes::RECORDS;
 use crate::base::object::ObjectRef;
 use crate::base::selector::LabelSelector;
 
-pub use crate::compat::core_paths::fault_target::*;
-
 /// A selection and how many of its candidates are drawn.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Target {

@@ -10,7 +10,7 @@
 pub(crate) mod terminal;
 pub mod inputs;
 pub mod report;
-pub(crate) mod commands;
+pub mod commands;
 mod flags;
 mod help;
 mod completion;
@@ -67,13 +67,7 @@ use terminal::other_context::{ObservingWriter, has_printed_bare_command};
 use terminal::output::ConvertingWriter;
 use terminal::sanitize::print_diagnostic;
 
-pub use commands::{
-    audit, check, crds, demo, dr, hash_names, kinds, manifests, plan, replay, rules, schedule,
-    serve, snapshot,
-};
 pub use terminal::{Format, Outcome};
-
-pub use crate::compat::cli_paths::cli::*;
 
 /// Keeps your own tools from taking down your databases on Kubernetes
 #[derive(Debug, Parser)]

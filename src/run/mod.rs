@@ -37,7 +37,4 @@ pub(crate) mod suite;
 pub mod advance;
 pub(crate) mod supervise;
 
-pub use crate::api::all_crds as crds;
 pub use advance::{Step, advance};
-
-pub use crate::compat::api_paths::run::*;

@@ -6,8 +6,8 @@
 mod cluster;
 
 use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
-use firebreak::inventory::ClusterCache;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::ClusterCache;
 
 fn benchmark(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("inventory");

@@ -14,8 +14,8 @@ mod cluster;
 use std::fs;
 use std::time::Instant;
 
-use firebreak::inventory::ClusterCache;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::ClusterCache;
 
 /// The allocator that the binary uses, since memory usage depends on it.
 #[global_allocator]

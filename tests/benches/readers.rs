@@ -9,15 +9,16 @@
 )]
 
 use criterion::{Criterion, Throughput, criterion_group, criterion_main};
-use firebreak::cli::examples::{examples, now, world};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::chaos;
+use firebreak::chaos::ReferencedObjects;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples::{examples, now, world};
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::judge;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
+use firebreak::guard::judge::judge;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 /// Directory of examples that express the same drill for every chaos tool.
@@ -74,7 +75,7 @@ fn bench_read(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("read");
     for (name, object) in drill_objects().into_iter().chain(ordinary_objects()) {
         group.bench_function(name, |bencher| {
-            bencher.iter(|| fault::read(&object, ReferencedObjects::NONE));
+            bencher.iter(|| chaos::read(&object, ReferencedObjects::NONE));
         });
     }
     group.finish();

@@ -7,14 +7,16 @@
 use std::hint::black_box;
 
 use criterion::{Criterion, criterion_group, criterion_main};
-use firebreak::blast::{self, BlastRadius};
-use firebreak::cli::examples::now;
-use firebreak::fault::{self, Experiment};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
-use firebreak::policy::rules::environment;
-use firebreak::policy::{PolicyCase, PolicySet, evaluate};
-use firebreak::request::{Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::chaos;
+use firebreak::chaos::Experiment;
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::blast;
+use firebreak::guard::blast::BlastRadius;
+use firebreak::guard::policy::rules::environment;
+use firebreak::guard::policy::{PolicyCase, PolicySet, evaluate};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 /// Number of candidate pods of the experiment.
@@ -144,7 +146,7 @@ impl Fixture {
             ..User::default()
         };
         let request = Request::create(chaos(), user);
-        let read = fault::read(request.object.as_ref().unwrap(), inventory.referenced_objects());
+        let read = chaos::read(request.object.as_ref().unwrap(), inventory.referenced_objects());
         let experiment = read.unwrap().unwrap();
         let blast = blast::measure(&experiment, &inventory);
         assert_eq!(blast.candidates.len(), PODS);

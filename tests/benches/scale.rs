@@ -2,7 +2,7 @@
 //! dimension grows while the others stay at their baseline. Measurements are interleaved in one
 //! process, so results are ratios between adjacent samples.
 //!
-//! `cargo bench --bench scale` prints tables. Given a directory after `--`, it also writes charts
+//! `cargo bench -p firebreak-benches --bench scale` prints tables. Given a directory after `--`, it also writes charts
 //! there.
 
 #![allow(
@@ -21,14 +21,14 @@ use std::hint::black_box;
 use std::time::{Duration, Instant};
 
 use chart::{Chart, Line, format_number};
-use firebreak::cli::examples::now;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{ClusterCache, Inventory, find_live};
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{ClusterCache, Inventory, find_live};
 use serde_json::{Value, json};
 
 /// Pods in the baseline cluster, which has the default policies and no live experiments.

@@ -1,7 +1,7 @@
 # The benchmarks. The Makefile includes this file, so paths start at the root of the project.
 
 bench: ## benchmark readers, verdicts and rules
-	cargo bench --locked --bench judge --bench readers --bench rules
+	cargo bench --locked --package firebreak-benches --bench judge --bench readers --bench rules
 
 bench-check: binary ### compare the CPU time of check with conftest's on 10,000 objects (needs conftest)
 	tests/benches/conftest/run "$(OUT)/firebreak"
@@ -11,17 +11,17 @@ bench-overlays: ### time check on 200 kustomize overlays, with one CPU and with 
 	tests/benches/overlays "$${CARGO_TARGET_DIR:-target}/release/firebreak"
 
 bench-scale: ### measure how verdict time scales, draw it into target/performance, and measure memory at 150,000 pods
-	cargo bench --locked --bench scale -- $(TARGET_DIR)/performance
-	cargo bench --locked --bench memory
-	cargo bench --locked --bench memory -- 150000
+	cargo bench --locked --package firebreak-benches --bench scale -- $(abspath $(TARGET_DIR))/performance
+	cargo bench --locked --package firebreak-benches --bench memory
+	cargo bench --locked --package firebreak-benches --bench memory -- 150000
 
 bench-webhook: ### measure webhook throughput, memory, startup time and admission latency
-	cargo bench --locked --bench webhook --bench memory
+	cargo bench --locked --package firebreak-benches --bench webhook --bench memory
 	cargo test --locked --release --test cluster -- startup
 	cargo test --locked --release --test cluster -- latency
 
 bench-updates: ### measure the guard on updates, against a verdict on chaos and in ten times the cluster
-	cargo bench --locked --profile test --bench updates
+	cargo bench --locked --package firebreak-benches --profile long --bench updates
 
 bench-updates-released: ### compare an update of no database with the same in the last release
 	tests/benches/updates-released
@@ -30,7 +30,7 @@ bench-restore: ### measure what restore adds to the operator's own restore (need
 	tests/e2e/python -m pytest --capture=no ../conformance/drills/bench_restore.py
 
 bench-deletions: ### measure the guard on deletions: its memory, its verdicts and the deletion of a namespace
-	cargo bench --locked --bench deletions
+	cargo bench --locked --package firebreak-benches --bench deletions
 	cargo test --locked --release --test cluster -- namespace-deletion
 	cargo test --locked --release --test cluster -- database-records
 

@@ -2,7 +2,7 @@
 //! everything. Both run interleaved in this process, so results are ratios between adjacent
 //! batches.
 //!
-//! `cargo bench --bench webhook` prints throughput, and the median and 99th percentile latency.
+//! `cargo bench -p firebreak-benches --bench webhook` prints throughput, and the median and 99th percentile latency.
 
 #![allow(
     clippy::unwrap_used,
@@ -19,17 +19,17 @@ use axum::body::Bytes;
 use axum::http::header;
 use axum::response::IntoResponse;
 use axum::routing::post;
-use firebreak::cli::demo::client::Client;
+use firebreak::base::object::Object;
+use firebreak::cli::commands::demo::client::Client;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::k8s::view::View;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::tls::EphemeralCa;
-use firebreak::webhook::handlers;
-use firebreak::webhook::handlers::ValidatingWebhook;
-use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::cluster::k8s::view::View;
+use firebreak::cluster::tls::EphemeralCa;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::connections::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::server::webhook::handlers;
+use firebreak::server::webhook::handlers::ValidatingWebhook;
 use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};

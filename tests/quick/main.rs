@@ -1,7 +1,6 @@
 //! The tests of `make test`: the main job from end to end, and the integration tests of the core.
 //!
-//! They are a package of their own, so that they link the library that `cargo run` has built. The
-//! other tests turn on features of its dependencies, such as Tokio's paused clock.
+//! They are a binary of their own, so that a newcomer does not wait for the other tests to compile.
 
 #![allow(
     clippy::unwrap_used,

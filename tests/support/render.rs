@@ -2,19 +2,20 @@
 
 use std::fmt::Write;
 
-use firebreak::calendar::format_duration;
-use firebreak::fault::{
-    self, Experiment, Fault, FaultTarget, Intensity, Lifetime, NodeTarget, Overlap, Target,
+use firebreak::base::calendar::format_duration;
+use firebreak::base::object::Object;
+use firebreak::base::request::Request;
+use firebreak::chaos;
+use firebreak::chaos::{
+    Experiment, Fault, FaultTarget, Intensity, Lifetime, NodeTarget, Overlap, Target,
 };
-use firebreak::inventory::{Inventory, SelectionTime};
-use firebreak::judge::judge;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::Request;
+use firebreak::guard::judge::judge;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, SelectionTime};
 
 /// Renders the experiment that an object is read as, and the pods it can hit in `world`.
 pub(crate) fn render(object: &Object, world: &Inventory) -> String {
-    match fault::read(object, world.referenced_objects()) {
+    match chaos::read(object, world.referenced_objects()) {
         Ok(None) => "no chaos object\n".to_owned(),
         Err(error) => format!("unreadable: {error}\n"),
         Ok(Some(experiment)) => render_experiment(&experiment, world),

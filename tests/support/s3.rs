@@ -1,19 +1,14 @@
 //! An S3 server on loopback, with access to its stored objects.
 
+use std::io::{BufRead as _, BufReader};
+use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
+use std::process::{Child, Command, Stdio};
 use std::sync::Arc;
-use std::time::Duration;
 
-use axum::Router;
-use axum::body::Body;
-use axum::extract::Request;
-use firebreak::tls::EphemeralCa;
-use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
-use s3s::auth::SimpleAuth;
-use s3s::service::S3ServiceBuilder;
-use s3s_fs::FileSystem;
-use tokio::sync::watch;
-use tower::ServiceExt as _;
+use firebreak::cluster::tls::{EphemeralCa, ServingCert};
+use tokio::io::copy_bidirectional;
+use tokio::net::{TcpListener, TcpStream};
 
 /// Credentials that the server accepts.
 pub(crate) const ID: &str = "AKIDEXAMPLE";
@@ -23,7 +18,7 @@ pub(crate) const SECRET: &str = "a secret that must not leak";
 pub(crate) struct S3Server {
     dir: PathBuf,
     pub(crate) url: String,
-    _phase: watch::Sender<ListenerPhase>,
+    process: Child,
 }
 
 impl S3Server {
@@ -32,20 +27,25 @@ impl S3Server {
         let dir = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("storage-{name}"));
         drop(std::fs::remove_dir_all(&dir));
         std::fs::create_dir_all(dir.join("backups")).unwrap();
-        let mut service = S3ServiceBuilder::new(FileSystem::new(&dir).unwrap());
-        service.set_auth(SimpleAuth::from_single(ID, SECRET));
-        let service = service.build();
-        let routes = Router::new().fallback(move |request: Request| {
-            let service = service.clone();
-            async move { service.oneshot(request).await.unwrap().map(Body::new) }
-        });
-        let live = certificate.map(|it| Arc::clone(&it.live));
-        let scheme = if live.is_some() { "https" } else { "http" };
-        let listener = Listener::bind("127.0.0.1:0", live, ConnectionLimits::default()).unwrap();
-        let url = format!("{scheme}://{}", listener.address().unwrap());
-        let (phase, phases) = watch::channel(ListenerPhase::Serving);
-        tokio::spawn(listener.serve(routes, phases, Duration::ZERO));
-        Self { dir, url, _phase: phase }
+
+        let mut process = Command::new(env!("CARGO"))
+            .args(["run", "--locked", "--quiet", "--package=firebreak-s3", "--"])
+            .arg(&dir)
+            .args([ID, SECRET])
+            .current_dir(env!("CARGO_MANIFEST_DIR"))
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let mut line = String::new();
+        BufReader::new(process.stdout.take().unwrap()).read_line(&mut line).unwrap();
+        let address: SocketAddr = line.trim().parse().expect("the S3 server prints its address");
+
+        let url = match certificate {
+            Some(certificate) => format!("https://{}", terminate_tls(&certificate.live, address)),
+            None => format!("http://{address}"),
+        };
+        Self { dir, url, process }
     }
 
     /// Whether the bucket contains any object.
@@ -56,4 +56,34 @@ impl S3Server {
         }
         has_file(&self.dir.join("backups"))
     }
+}
+
+impl Drop for S3Server {
+    fn drop(&mut self) {
+        // `wait` closes the server's standard input, which ends it.
+        let _ = self.process.wait();
+    }
+}
+
+/// Starts a proxy that accepts TLS and passes the bytes on to `server`. Returns its address.
+fn terminate_tls(certificate: &Arc<ServingCert>, server: SocketAddr) -> SocketAddr {
+    let listener = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
+    listener.set_nonblocking(true).unwrap();
+    let listener = TcpListener::from_std(listener).unwrap();
+    let address = listener.local_addr().unwrap();
+
+    let certificate = Arc::clone(certificate);
+    tokio::spawn(async move {
+        while let Ok((stream, _)) = listener.accept().await {
+            // A client that does not trust the certificate ends the handshake.
+            let Ok(mut client) = certificate.accept(stream).await else {
+                continue;
+            };
+            tokio::spawn(async move {
+                let mut server = TcpStream::connect(server).await?;
+                copy_bidirectional(&mut client.stream, &mut server).await
+            });
+        }
+    });
+    address
 }

@@ -13,8 +13,6 @@ use crate::chaos::{Action, Effect};
 
 use crate::api::policy::permit;
 
-pub use crate::compat::core_paths::policy_spec_values::*;
-
 /// A value that is serialized as a string.
 trait StringValue: Sized {
     /// Description of the accepted values, for error messages.

@@ -7,8 +7,6 @@ use serde::{Deserialize, Serialize};
 use super::limits::Accounts;
 use crate::api::common::values::{Permit, Rfc3339Time};
 
-pub use crate::compat::core_paths::policy_spec_exemption::*;
-
 /// A time-limited permission, with a stated reason, to exceed specific limits of specific policies.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema, CustomResource)]
 #[kube(

@@ -17,8 +17,6 @@ use crate::api::common::namespaces;
 use limits::Limits;
 use windows::WindowsSpec;
 
-pub use crate::compat::core_paths::policy_spec::*;
-
 /// API group of firebreak's resources.
 pub const GROUP: &str = "firebreak.dev";
 

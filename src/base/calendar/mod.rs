@@ -27,5 +27,3 @@ pub use window::{
     Windows,
 };
 pub use zone::{UnknownZone, zone};
-
-pub use crate::compat::core_paths::calendar::*;

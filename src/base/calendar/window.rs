@@ -15,8 +15,6 @@ use super::tick::Schedule;
 
 pub use super::opening::AllowedHours;
 
-pub use crate::compat::core_paths::calendar_window::*;
-
 /// Maximum number of adjacent ranges of allowed hours to follow. Daily ranges cover more than a
 /// year.
 const MAX_ADJACENT_RANGES: usize = 400;

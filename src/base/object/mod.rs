@@ -12,8 +12,6 @@ use serde_json::Value;
 
 use field::abbreviate;
 
-pub use crate::compat::core_paths::object::*;
-
 /// The annotation in which `kubectl apply` and Argo CD store a manifest as its author wrote it,
 /// before any fields were pruned.
 pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";

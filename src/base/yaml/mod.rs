@@ -19,8 +19,6 @@ use node::Node;
 pub use position::{Position, Positions};
 use split::Chunk;
 
-pub use crate::compat::core_paths::yaml::*;
-
 /// Maximum nesting depth of lists and maps in a document.
 pub const MAX_DEPTH: usize = 128;
 

@@ -31,8 +31,6 @@ pub(crate) use quantity::approximate_quantity;
 use super::budget::{CostBudget, EvalResult};
 use super::value::Value;
 
-pub use crate::compat::core_paths::cel_functions::*;
-
 /// A function with its overloads, documentation and implementation.
 #[derive(Debug, Clone, Copy)]
 pub struct Function {

@@ -36,8 +36,6 @@ use crate::model::assessment::{Assessment, Thresholds};
 use crate::model::inventory::Origin;
 use crate::run::sanctioned::KIND;
 
-pub use crate::compat::cli_paths::cli_audit::*;
-
 /// Arguments of `audit`.
 #[derive(Debug, Clone, Args)]
 pub struct AuditArgs {

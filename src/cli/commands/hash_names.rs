@@ -15,8 +15,6 @@ use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::to_yaml;
 use crate::server::recording::salt;
 
-pub use crate::compat::cli_paths::cli_hash_names::*;
-
 /// Arguments of `hash-names`.
 #[derive(Debug, Clone, Args)]
 pub struct HashNamesArgs {

@@ -12,8 +12,6 @@ use crate::cli::report::{self, VERSION};
 use crate::cli::terminal::{Format, Outcome};
 use crate::model::inventory;
 
-pub use crate::compat::cli_paths::cli_kinds::*;
-
 /// Arguments of `kinds`.
 #[derive(Debug, Clone, Args)]
 pub struct KindsArgs {

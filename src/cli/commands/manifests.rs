@@ -14,8 +14,6 @@ use crate::server::manifests::webhooks::{
     MatchConditionSupport, deletion_configuration, validating_configuration,
 };
 
-pub use crate::compat::cli_paths::cli_manifests::*;
-
 /// Arguments of `manifests`.
 #[derive(Debug, Clone, Args)]
 pub struct ManifestsArgs {

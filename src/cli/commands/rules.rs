@@ -18,8 +18,6 @@ use crate::guard::blast;
 use crate::guard::policy::rules::{MaybeKnown, RuleInputs, evaluate_expression};
 use crate::model::inventory::Inventory;
 
-pub use crate::compat::cli_paths::cli_rules::*;
-
 /// Arguments of `rules`.
 #[derive(Debug, Clone, Args)]
 pub struct RulesArgs {

@@ -24,7 +24,6 @@ use crate::cli::terminal::{Format, Outcome};
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 
 pub use crate::cli::inputs::records::compile_experiment;
-pub use crate::compat::cli_paths::cli_schedule::*;
 
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]

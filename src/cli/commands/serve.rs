@@ -18,8 +18,6 @@ use crate::server::process::serve::{Server, ServerDeps, connect};
 use crate::server::process::signals::shutdown_signals;
 use crate::server::process::uninstall;
 
-pub use crate::compat::cli_paths::cli_serve::*;
-
 /// Arguments of `serve`.
 #[derive(Debug, Clone, Args)]
 pub struct ServeArgs {

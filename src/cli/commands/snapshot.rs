@@ -23,7 +23,6 @@ use crate::cluster::k8s::watch::{ListedKind, ServedKind};
 use crate::model::inventory::{RESTORE_TEST, STORAGE_KINDS, trim_for_recording};
 
 pub use crate::cli::terminal::yaml_text::to_yaml;
-pub use crate::compat::cli_paths::cli_snapshot::*;
 
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]

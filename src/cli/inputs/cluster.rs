@@ -18,8 +18,6 @@ use crate::model::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_
 use crate::run::restore::diagnosis::stored_failure_record;
 use std::collections::BTreeSet;
 
-pub use crate::compat::cli_paths::cli_inputs_cluster::*;
-
 /// Error for an input path that is inside the world.
 const INSIDE_WORLD: &str = "path is inside --world, whose objects are not judged; expected a --world that does not contain it";
 

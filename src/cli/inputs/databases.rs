@@ -14,8 +14,6 @@ use crate::cluster::k8s::backup::Injector;
 use crate::cluster::k8s::backup_cache::BackupCache;
 use crate::model::inventory::ClusterCache;
 
-pub use crate::compat::cli_paths::cli_inputs_databases::*;
-
 /// Source of the objects that the backups of databases depend on.
 pub enum BackupContextSource {
     /// Manifests read from files.

@@ -14,8 +14,6 @@ use crate::backup::Defaults;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 
-pub use crate::compat::cli_paths::cli_examples::*;
-
 static EXAMPLES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/examples");
 
 /// Time at which the example cluster was recorded.

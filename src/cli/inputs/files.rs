@@ -5,8 +5,6 @@ use std::fs;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-pub use crate::compat::cli_paths::cli_inputs_files::*;
-
 /// Maximum size of a file in bytes.
 pub(super) const MAX_FILE_BYTES: u64 = 256 << 20;
 

@@ -28,8 +28,6 @@ use crate::cluster::k8s::watch::{ListedKind, ServedKind, namespaced_client, read
 use crate::guard::policy::{did_you_mean, nearest};
 use crate::model::inventory::{ClusterCache, RESTORE_TEST, STORAGE_KINDS};
 
-pub use crate::compat::cli_paths::cli_inputs_live::*;
-
 /// Arguments that select a live cluster and the user to read it as.
 #[derive(Debug, Clone, Default, clap::Args)]
 pub struct LiveClusterArgs {

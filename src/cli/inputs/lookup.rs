@@ -16,8 +16,6 @@ use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::request_timeout::{self, describe_timeout};
 use crate::guard::policy::{did_you_mean, nearest};
 
-pub use crate::compat::cli_paths::cli_lookup::*;
-
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum number of similar names to suggest for an object that is not found.
 const MAX_SUGGESTIONS: usize = 5;

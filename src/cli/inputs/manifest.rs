@@ -22,8 +22,6 @@ use crate::base::yaml::{
 };
 use crate::cli::terminal::sanitize::print_diagnostic;
 
-pub use crate::compat::cli_paths::cli_inputs_manifest::*;
-
 /// A Kubernetes object with its source location.
 #[derive(Debug, Clone)]
 pub struct Manifest {

@@ -57,8 +57,6 @@ use policy_files::{PolicyFiles, valid_profiles};
 use repository::clusters::{Cluster, ClusterIdentity};
 use repository::{RepositoryArgs, RepositoryObjects};
 
-pub use crate::compat::cli_paths::cli_inputs::*;
-
 /// Follows the name of an object on which the limits that need pods were not evaluated.
 pub(crate) const LACKS_PODS: &str = "could not be judged in full, because the files do not define its pods; \
     name their manifests too, or specify --world or --context";

@@ -17,8 +17,6 @@ use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
 use crate::operators::BackupPlugin;
 
-pub use crate::compat::cli_paths::cli_inputs_policies::*;
-
 /// The firebreak kinds that no other object is judged by.
 const OTHER_KINDS: [&str; 9] = [
     "BlastLedger",
@@ -307,7 +305,7 @@ mod tests {
 
     #[test]
     fn kind_tables_cover_every_crd() {
-        let defined = crate::run::crds().into_iter();
+        let defined = crate::api::all_crds().into_iter();
         let mut defined: Vec<String> = defined.map(|it| it.spec.names.kind).collect();
         let policy_kinds = ["BackupDefaults", "BlastRadiusPolicy", "Exemption"];
         let mut known = [&policy_kinds[..], &OTHER_KINDS[..]].concat();

@@ -18,8 +18,6 @@ use crate::guard::policy::{ClosedWindow, PolicySet, Starter, possibly_closed_for
 use crate::model::inventory::Inventory;
 use crate::run::sanctioned::CompiledExperiment;
 
-pub use crate::compat::cli_paths::cli_windows::*;
-
 /// Arguments that select the policies and the cluster to evaluate against.
 #[derive(Debug, Clone, Args)]
 pub struct ClusterPolicyArgs {

@@ -18,8 +18,6 @@ use crate::cli::terminal::yaml_text::to_yaml;
 use crate::cluster::k8s::backup::BackupCoverage;
 use crate::model::inventory::Inventory;
 
-pub use crate::compat::cli_paths::cli_backups::*;
-
 /// Number of context lines around each change in a diff.
 const DIFF_CONTEXT_LINES: usize = 3;
 

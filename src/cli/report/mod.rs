@@ -6,7 +6,7 @@
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub mod footer;
-pub(crate) mod backup_defaults;
+pub mod backup_defaults;
 pub mod formats;
 pub(crate) mod templates;
 pub(crate) mod fleet;
@@ -24,7 +24,6 @@ use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, ReasonCode, Violation};
 
 pub use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
-pub use crate::compat::cli_paths::cli_report::*;
 
 /// Version of the JSON schemas.
 pub const VERSION: &str = "firebreak.dev/report/v1";

@@ -30,7 +30,7 @@ pub(crate) mod database_records;
 pub(crate) mod chaos;
 pub(crate) mod resume;
 pub(crate) mod object_stop;
-pub(crate) mod backup;
+pub mod backup;
 pub(crate) mod probe_secrets;
 pub(crate) mod run_target;
 pub(crate) mod scratch;

@@ -49,8 +49,6 @@ use impact::FaultSet;
 use reach::ResolvedFault;
 use worst_case::max_pods_hit;
 
-pub use crate::compat::core_paths::blast::*;
-
 /// Computes the worst case of `experiment` on `inventory`, including the experiments that are
 /// already live.
 #[must_use]

@@ -46,8 +46,6 @@ use super::search::worst_draw;
 pub use super::draw::{Choice, Draw, Victims};
 pub use super::problem::Problem;
 
-pub use crate::compat::core_paths::blast_worst_case::*;
-
 /// The largest possible simultaneous loss.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Loss {

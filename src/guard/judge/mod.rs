@@ -46,8 +46,6 @@ use crate::guard::policy::{self, Enforcement, PolicyCase, PolicySet, ReasonCode,
 use crate::model::inventory::Inventory;
 use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
-pub use crate::compat::core_paths::judge::*;
-
 /// Judges a request. Every request gets a verdict, regardless of its content.
 #[must_use]
 pub fn judge(

@@ -13,5 +13,3 @@ pub use reservation::{
 };
 pub(crate) use settle::RELEASE_TIMEOUT;
 pub use settle::{TENTATIVE_TIMEOUT, settle};
-
-pub use crate::compat::api_paths::ledger::*;

@@ -84,9 +84,6 @@ use crate::chaos::Experiment;
 use crate::guard::blast::BlastRadius;
 use crate::model::inventory::Inventory;
 
-pub use crate::compat::api_paths::policy::*;
-pub use crate::compat::core_paths::policy::*;
-
 /// Input of a policy evaluation: everything that a limit or a rule can read.
 #[derive(Debug, Clone, Copy)]
 pub struct PolicyCase<'a> {

@@ -99,8 +99,6 @@ use cache::store::Store;
 use cache::unlistable::UnlistableKinds;
 use chaos::active::{ActiveIndex, History};
 
-pub use crate::compat::core_paths::inventory::*;
-
 /// Kinds of the volumes and their claims. Without them, verdicts and advice assume the worst of each
 /// volume, so a command does not need the permission to list them.
 pub(crate) const STORAGE_KINDS: [&str; 2] = [cache::kinds::VOLUME.name(), CLAIM];

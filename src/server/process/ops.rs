@@ -14,8 +14,6 @@ use tokio::sync::watch;
 use crate::cluster::telemetry::metrics::{ExpositionFormat, Family, Metrics, metrics};
 use crate::server::connections::ListenerPhase;
 
-pub use crate::compat::server_paths::server_ops::*;
-
 /// Readiness check. Returns the reason why the server is not ready, or `None`.
 pub type ReadinessCheck = Box<dyn Fn() -> Option<String> + Send + Sync>;
 

@@ -46,8 +46,6 @@ use crate::server::webhook::run::Fence;
 use crate::server::webhook::stops::StopCheck;
 use crate::server::webhook::{handlers, middleware};
 
-pub use crate::compat::server_paths::server_serve::*;
-
 /// Dependencies of the server.
 pub struct ServerDeps {
     /// Source of the cached cluster state and policies.

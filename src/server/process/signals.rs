@@ -4,8 +4,6 @@ use anyhow::Context as _;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
 
-pub use crate::compat::server_paths::server_signals::*;
-
 /// Returns a channel that receives the name of each SIGTERM or SIGINT.
 ///
 /// # Errors

@@ -22,5 +22,3 @@ mod bodies;
 pub(crate) mod lookups;
 pub(crate) mod mutation;
 pub mod handlers;
-
-pub use crate::compat::server_paths::webhook::*;

@@ -7,14 +7,14 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use firebreak::backup::{self, DatabaseKind, Injection, additions};
-use firebreak::fault::Accounts;
-use firebreak::inventory::ClusterCache;
-use firebreak::k8s::backup_cache::BackupCache;
-use firebreak::k8s::resources::of_kind;
-use firebreak::object::Object;
-use firebreak::request::{Request, User};
-use firebreak::webhook::backup::Injector;
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::base::yaml;
+use firebreak::chaos::Accounts;
+use firebreak::cluster::k8s::backup::Injector;
+use firebreak::cluster::k8s::backup_cache::BackupCache;
+use firebreak::cluster::k8s::resources::of_kind;
+use firebreak::model::inventory::ClusterCache;
 use kube::Client;
 use serde_json::{Value, json};
 

@@ -8,7 +8,7 @@ use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use firebreak::cli::demo::client::Client;
+use firebreak::cli::commands::demo::client::Client;
 use serde_json::json;
 
 use crate::benches::startup::create_pods;

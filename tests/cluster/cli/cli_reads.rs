@@ -5,7 +5,7 @@ use std::os::unix::fs::symlink;
 use std::path::Path;
 use std::process::Command;
 
-use firebreak::cli::examples;
+use firebreak::cli::inputs::examples;
 use serde_json::Value;
 
 use crate::harness;

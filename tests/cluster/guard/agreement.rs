@@ -5,14 +5,14 @@ use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
 
-use firebreak::cli::examples;
+use firebreak::base::object::Object;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::k8s::view::View;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::webhook::handlers::ValidatingWebhook;
+use firebreak::cluster::k8s::view::View;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::webhook::handlers::ValidatingWebhook;
 use serde_json::Value;
 
 use crate::harness::webhook::with_max_timeouts;

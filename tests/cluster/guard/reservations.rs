@@ -6,14 +6,16 @@ use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::k8s::ledger_store::{KubeLedgerStore, LedgerStore, StoreError, VersionedLedger};
-use firebreak::k8s::view::View;
-use firebreak::ledger::TENTATIVE_TIMEOUT;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::webhook::handlers::ValidatingWebhook;
-use firebreak::webhook::reservations::Ledgers;
+use firebreak::base::object::Object;
+use firebreak::cluster::k8s::ledger_store::{
+    KubeLedgerStore, LedgerStore, StoreError, VersionedLedger,
+};
+use firebreak::cluster::k8s::view::View;
+use firebreak::guard::ledger::TENTATIVE_TIMEOUT;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::webhook::handlers::ValidatingWebhook;
+use firebreak::server::webhook::reservations::Ledgers;
 use futures::future::BoxFuture;
 use futures::stream::{self, StreamExt as _};
 use jiff::{SignedDuration, Timestamp};
@@ -85,7 +87,7 @@ fn chaos(name: Option<&str>) -> DynamicObject {
 /// Two webhook replicas behind one port, which store their reservations in the cluster.
 struct Replicas<'a> {
     cluster: &'a TestCluster,
-    ledgers: Api<firebreak::ledger::spec::BlastLedger>,
+    ledgers: Api<firebreak::api::ledger::BlastLedger>,
     chaos: Api<DynamicObject>,
     /// Time of the last timeout.
     last_timeout: Cell<Option<Instant>>,
@@ -350,7 +352,10 @@ fn run_until_released(cluster: &TestCluster) -> Duration {
     runtime.block_on(async {
         let started = tokio::time::Instant::now();
         let real_start = Instant::now();
-        tokio::spawn(firebreak::controller::ledger::run(Arc::new(store.clone()), Arc::new(view())));
+        tokio::spawn(firebreak::server::controller::ledger::run(
+            Arc::new(store.clone()),
+            Arc::new(view()),
+        ));
         // A failed list does not show that the ledgers are empty.
         while store.all().await.map_or(true, |it| !it.is_empty()) {
             let is_long = started.elapsed() > Duration::from_hours(1);

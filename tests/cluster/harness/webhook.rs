@@ -6,10 +6,10 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::tls::EphemeralCa;
-use firebreak::webhook::handlers;
-use firebreak::webhook::handlers::ValidatingWebhook;
-use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::cluster::tls::EphemeralCa;
+use firebreak::server::connections::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::server::webhook::handlers;
+use firebreak::server::webhook::handlers::ValidatingWebhook;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use firebreak::cli::examples;
+use firebreak::cli::inputs::examples;
 use kube::api::{Api, DynamicObject, Patch, PatchParams};
 use kube::core::GroupVersionKind;
 use kube::discovery::{ApiCapabilities, ApiResource, Scope, pinned_kind, verbs};

@@ -5,7 +5,7 @@
 
 use std::path::Path;
 
-use firebreak::yaml;
+use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use crate::harness::access::write_file;

@@ -8,8 +8,8 @@ use std::thread::sleep;
 use std::time::{Duration, Instant};
 
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::watched_group_kinds;
-use firebreak::k8s::resources::{ANY, Resource, Scope, of_kind};
+use firebreak::cluster::k8s::resources::{ANY, Resource, Scope, of_kind};
+use firebreak::model::inventory::watched_group_kinds;
 use serde_json::{Value, json};
 
 use crate::harness::audit::ACCOUNT;

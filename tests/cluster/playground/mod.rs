@@ -9,7 +9,7 @@ use std::net::SocketAddr;
 use std::path::Path;
 use std::process::{Command, Output, Stdio};
 
-use firebreak::cli::examples;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use firebreak::controller::audit::{REPORT_APIS, ReportApi};
+use firebreak::server::controller::audit::{REPORT_APIS, ReportApi};
 use serde_json::{Value, json};
 
 use crate::cli::cli_reads::firebreak;

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
 use crate::harness::balancer::Balancer;
@@ -94,7 +94,8 @@ const MINIMAL_DATABASES: &[(&str, &str, &str)] = &[
 pub(crate) fn minimal_database(kind: &str, name: &str) -> Value {
     let found = MINIMAL_DATABASES.iter().find(|(it, ..)| *it == kind);
     let (kind, version, spec) = found.expect("the kind is supported");
-    let spec = firebreak::yaml::read(spec, firebreak::yaml::MAX_DOCUMENT_BYTES).remove(0);
+    let spec =
+        firebreak::base::yaml::read(spec, firebreak::base::yaml::MAX_DOCUMENT_BYTES).remove(0);
     json!({"apiVersion": version, "kind": kind, "metadata": {"name": name, "namespace": NAMESPACE},
         "spec": spec.expect("the spec is valid YAML").value})
 }

@@ -5,8 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use firebreak::api::policy::{GROUP, VERSION};
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::policy::spec::{GROUP, VERSION};
 use serde_json::Value;
 
 use crate::harness::{TestCluster, helm, until};
@@ -57,7 +57,7 @@ pub(crate) fn objects(text: &str) -> BTreeMap<(String, String), Value> {
         normalize_numbers(&mut value);
         let config = value.pointer("/data/config.yaml").and_then(Value::as_str);
         let config =
-            config.map(|text| firebreak::yaml::read(text, 1 << 20).remove(0).unwrap().value);
+            config.map(|text| firebreak::base::yaml::read(text, 1 << 20).remove(0).unwrap().value);
         if let Some(config) = config {
             value["data"]["config.yaml"] = config;
         }

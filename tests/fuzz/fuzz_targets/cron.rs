@@ -6,7 +6,7 @@
 
 #![no_main]
 
-use firebreak::calendar::{Dialect, Schedule, zone};
+use firebreak::base::calendar::{Dialect, Schedule, zone};
 use jiff::{SignedDuration, Timestamp, tz::TimeZone};
 use libfuzzer_sys::fuzz_target;
 

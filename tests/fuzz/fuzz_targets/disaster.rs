@@ -3,7 +3,7 @@
 
 #![no_main]
 
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use firebreak::run::disaster;
 use firebreak::run::disaster::FindingLevel;
 use libfuzzer_sys::fuzz_target;

@@ -12,10 +12,10 @@ use firebreak::backup::{
     self, ANNOTATION, ClusterLookup, Defaults, Injection, InjectionContext, MAX_WARNING_LEN,
     SecretState,
 };
-use firebreak::cli::examples;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest_lookup::ManifestLookup;
-use firebreak::object::Object;
-use firebreak::request::{Operation, Request, User};
 use libfuzzer_sys::fuzz_target;
 use serde_json::Value;
 

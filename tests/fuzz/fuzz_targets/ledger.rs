@@ -5,10 +5,10 @@
 
 use std::sync::LazyLock;
 
-use firebreak::cli::examples;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::ledger::Ledger;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::cli::inputs::examples;
+use firebreak::guard::ledger::Ledger;
+use firebreak::model::inventory::{Inventory, Origin};
 use libfuzzer_sys::fuzz_target;
 
 static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {

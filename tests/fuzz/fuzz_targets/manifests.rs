@@ -3,8 +3,9 @@
 
 #![no_main]
 
+use firebreak::base::yaml;
+use firebreak::base::yaml::MAX_DOCUMENT_BYTES;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::yaml::{self, MAX_DOCUMENT_BYTES};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|data: &str| {

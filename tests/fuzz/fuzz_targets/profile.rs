@@ -5,9 +5,9 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::inventory::{Inventory, Origin, Writer};
-use firebreak::object::Object;
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::model::inventory::{Inventory, Origin, Writer};
 use libfuzzer_sys::fuzz_target;
 
 const PODS: &str = include_str!("../../../docs/examples/profiles/pods.yaml");

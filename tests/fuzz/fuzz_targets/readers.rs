@@ -6,12 +6,13 @@
 
 use std::sync::LazyLock;
 
-use firebreak::blast::measure;
-use firebreak::cli::examples;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::ReferencedObjects;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
+use firebreak::guard::blast::measure;
+use firebreak::model::inventory::{Inventory, Origin};
 use libfuzzer_sys::fuzz_target;
 
 static CLUSTER: LazyLock<Inventory> = LazyLock::new(|| {
@@ -27,8 +28,8 @@ fuzz_target!(|data: &str| {
     let fuzzed = Inventory::from_objects(&objects, Origin::Recorded);
     for object in &objects {
         for references in [ReferencedObjects::NONE, &referenced] {
-            let reading = fault::read(object, references);
-            assert_eq!(reading, fault::read(object, references));
+            let reading = chaos::read(object, references);
+            assert_eq!(reading, chaos::read(object, references));
             if let Ok(Some(experiment)) = reading {
                 for cluster in [&fuzzed, &*CLUSTER] {
                     let blast = measure(&experiment, cluster);
@@ -36,9 +37,9 @@ fuzz_target!(|data: &str| {
                 }
             }
         }
-        let _ = fault::read_removal(object, None);
+        let _ = chaos::read_removal(object, None);
     }
     for pair in objects.windows(2) {
-        let _ = fault::read_change(&pair[0], &pair[1]);
+        let _ = chaos::read_change(&pair[0], &pair[1]);
     }
 });

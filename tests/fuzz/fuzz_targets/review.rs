@@ -5,15 +5,16 @@
 
 use std::sync::LazyLock;
 
-use firebreak::cli::examples::{self, now};
+use firebreak::base::object::Object;
+use firebreak::base::request::Request;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples;
+use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, apply, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::Request;
-use firebreak::webhook::review;
+use firebreak::cluster::k8s::review;
+use firebreak::guard::judge::{Decision, apply, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use libfuzzer_sys::fuzz_target;
 
 /// The example cluster and the default policies.

@@ -3,8 +3,9 @@
 
 #![no_main]
 
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::ReferencedObjects;
 use libfuzzer_sys::fuzz_target;
 use serde_json::json;
 
@@ -27,7 +28,7 @@ fuzz_target!(init: allow_caught_panics(), |script: &str| {
         "spec": {"entrypoint": "main", "templates": [{"name": "main", "container": container}]}});
     for value in [job, workflow] {
         let object = Object::new(value).expect("valid object");
-        let read = || fault::read(&object, ReferencedObjects::NONE);
+        let read = || chaos::read(&object, ReferencedObjects::NONE);
         assert_eq!(read(), read());
     }
 });

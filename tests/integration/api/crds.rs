@@ -3,7 +3,7 @@
 
 use std::path::PathBuf;
 
-use firebreak::run::crds;
+use firebreak::api::all_crds;
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition;
 use serde_json::Value;
 
@@ -30,7 +30,7 @@ const NAMESPACE_FIELDS: [&str; 4] = [
 ];
 
 fn schemas() -> Vec<(String, Value)> {
-    let all = crds().into_iter().flat_map(|crd| {
+    let all = all_crds().into_iter().flat_map(|crd| {
         let name = crd.spec.names.kind.clone();
         crd.spec.versions.into_iter().map(move |version| (name.clone(), version.schema))
     });
@@ -60,7 +60,7 @@ fn to_yaml(crd: &CustomResourceDefinition) -> String {
 #[test]
 fn crd_files_are_up_to_date() {
     let dir = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("manifests/crds");
-    for crd in crds() {
+    for crd in all_crds() {
         let path = dir.join(format!("{}.yaml", crd.spec.names.plural));
         let generated = format!(
             "# Generated from the `spec` types in src; do not edit. Also printed by `firebreak crds`.\n{}",
@@ -81,7 +81,7 @@ fn crd_files_are_up_to_date() {
 #[test]
 fn crds_command_prints_every_crd() {
     let printed = firebreak_command(&["crds"]).output().unwrap().stdout;
-    let generated = crds();
+    let generated = all_crds();
     let generated = generated.iter().map(|crd| format!("---\n{}", to_yaml(crd)));
     // The binary embeds the files, so it only has the regenerated ones after the next build.
     let updating = std::env::var_os("UPDATE").is_some();

@@ -2,7 +2,7 @@
 //! defaults, outages of firebreak and replacements.
 
 use firebreak::backup::{Defaults, InjectionContext, Schema};
-use firebreak::request::Operation;
+use firebreak::base::request::Operation;
 use serde_json::{Value, json};
 
 use crate::backup::lifecycle::{KINDS, manifest};

@@ -2,8 +2,8 @@
 //! out. Updates are merge patches; `tests/cluster/backup/long/backup_lifecycle.rs` covers kubectl and Helm.
 
 use firebreak::backup::{ANNOTATION, InjectionContext, OPT_OUT, Schema};
-use firebreak::request::Operation;
-use firebreak::yaml;
+use firebreak::base::request::Operation;
+use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use crate::backup::properties::{OPERATORS, creation, defaults, kind_of, spec_schema, world};

@@ -12,9 +12,9 @@ use firebreak::backup::{
     self, ClusterLookup, DatabaseKind, Defaults, Injection, InjectionContext, Schema, SecretState,
     additions,
 };
-use firebreak::object::Object;
-use firebreak::request::{Operation, Request, User};
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::base::yaml;
 use serde_json::{Map, Value, json};
 
 use crate::quick::backup::spec::{World, inject_checked, object, operators, render, schema};

@@ -1,8 +1,8 @@
 //! Storage reachability probes, against a real S3 server on loopback.
 
-use firebreak::backup::spec::S3Spec;
-use firebreak::controller::backup::{BucketError, S3Credentials, probe};
-use firebreak::tls::EphemeralCa;
+use firebreak::api::backup_defaults::S3Spec;
+use firebreak::cluster::tls::EphemeralCa;
+use firebreak::server::controller::backup::{BucketError, S3Credentials, probe};
 
 use crate::support::s3::{ID, S3Server, SECRET};
 

@@ -5,7 +5,7 @@ use crate::support::source;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use firebreak::calendar::parse_go_duration;
+use firebreak::base::calendar::parse_go_duration;
 use firebreak::cel::{CostBudget, Declaration, Environment, EvalResult, Scope, Value, to_json};
 use serde_json::{Value as Json, json};
 

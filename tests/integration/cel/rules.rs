@@ -3,14 +3,16 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::blast::measure;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, RequestDetails, ResourceRef, User};
 use firebreak::cel::Type;
-use firebreak::fault;
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::policy::rules::{RuleInputs, SHAPES, VARIABLES, environment, evaluate_expression};
-use firebreak::request::{Request, RequestDetails, ResourceRef, User};
+use firebreak::chaos;
+use firebreak::guard::blast::measure;
+use firebreak::guard::policy::PolicySet;
+use firebreak::guard::policy::rules::{
+    RuleInputs, SHAPES, VARIABLES, environment, evaluate_expression,
+};
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
 use crate::quick::guard::judge::policies::example_cluster;
@@ -139,7 +141,7 @@ fn request(object: &Object) -> Request {
 
 /// Evaluates an expression for an object in this inventory.
 fn evaluate(expression: &str, object: &Object, world: &Inventory) -> Result<Value, String> {
-    let experiment = fault::read(object, world.referenced_objects()).unwrap().unwrap();
+    let experiment = chaos::read(object, world.referenced_objects()).unwrap().unwrap();
     let blast = measure(&experiment, world);
     let request = request(object);
     let now = NOW.parse().unwrap();

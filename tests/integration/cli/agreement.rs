@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
+use firebreak::base::object::Object;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::k8s::view::View;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::webhook::handlers::ValidatingWebhook;
+use firebreak::cluster::k8s::view::View;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::webhook::handlers::ValidatingWebhook;
 use serde_json::{Value, json};
 
 use super::console::{Console, form};

@@ -202,7 +202,7 @@ fn no_exemption_is_printed_if_it_would_not_admit_the_object() {
 fn schemas_use_standard_keywords_and_forbid_unknown_fields() {
     let dir = TempDir::with(&[]);
     let written = dir.run(&["schema", "-o", "schemas"]);
-    assert_eq!(written.out.lines().count(), firebreak::run::crds().len());
+    assert_eq!(written.out.lines().count(), firebreak::api::all_crds().len());
     let text =
         fs::read_to_string(dir.path().join("schemas/blastradiuspolicy_v1alpha1.json")).unwrap();
     assert_eq!(dir.run(&["schema", "blastradiuspolicy"]).out, text);

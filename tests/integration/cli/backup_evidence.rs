@@ -1,7 +1,7 @@
 //! Records that once made a backup count without cause, or hid one. The inputs are in
 //! `tests/data/backup-evidence`.
 
-use firebreak::yaml;
+use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir};

@@ -4,7 +4,8 @@
 use std::fs;
 use std::process::Stdio;
 
-use firebreak::{backup, yaml};
+use firebreak::backup;
+use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};

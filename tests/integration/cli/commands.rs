@@ -40,7 +40,7 @@ not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
 fn kinds_lists_every_supported_kind() {
     let shop = shop();
     let ended = shop.run(&["kinds"]);
-    for (group, kind) in firebreak::fault::kinds() {
+    for (group, kind) in firebreak::chaos::kinds() {
         let (kind, group) = match (kind, group) {
             ("*", group) => ("every other kind", format!("{group}: denied")),
             (kind, "") => (kind, "(core)".to_owned()),
@@ -49,12 +49,12 @@ fn kinds_lists_every_supported_kind() {
         assert_output(&ended, 0, &[&format!("  {kind:<25} {group}\n")]);
     }
     assert_output(&ended, 0, &["specs are not read\n  chaos.datadoghq.com, chaosmeta.io, "]);
-    for family in firebreak::inventory::families() {
+    for family in firebreak::model::inventory::families() {
         assert_output(&ended, 0, &[&format!("  {:<26}{} ", family.kind, family.group)]);
     }
     let report = shop.run(&["kinds", "--format", "json"]).json();
     let rows = report["chaos"].as_array().map(Vec::len);
-    assert_eq!(rows, Some(firebreak::fault::kinds().count()));
+    assert_eq!(rows, Some(firebreak::chaos::kinds().count()));
     assert_eq!(report["databases"][0]["kind"], "PerconaXtraDBCluster");
     assert_eq!(report["engines"][0], "cassandra");
 }

@@ -4,7 +4,7 @@ use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::net::TcpStream;
 use std::process::{Child, Stdio};
 
-use firebreak::policy::spec::BlastRadiusPolicy;
+use firebreak::api::policy::BlastRadiusPolicy;
 use kube::CustomResourceExt as _;
 
 use super::reports::WORLD;

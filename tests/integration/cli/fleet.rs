@@ -4,7 +4,7 @@ use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::Stdio;
 
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
 use crate::cluster::watch::fake::{FakeWatchApi, cluster_of};

@@ -1,9 +1,9 @@
 //! The command line against a live cluster: it gives the same verdicts as for a snapshot, uses the
 //! caller's RBAC permissions, and only reads.
 
-use firebreak::cli::examples;
-use firebreak::object::Object;
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::cli::inputs::examples;
 use serde_json::{Value, json};
 
 use crate::cluster::watch::fake::{FakeWatchApi, cluster_of};

@@ -6,7 +6,7 @@ use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::process::{Command, Stdio};
 
-use firebreak::yaml;
+use firebreak::base::yaml;
 use regex::Regex;
 use serde_json::Value;
 

@@ -4,7 +4,7 @@
 use std::fs;
 use std::os::unix::fs::symlink;
 
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use serde_json::json;
 
 use crate::cluster::watch::fake::cluster_of;

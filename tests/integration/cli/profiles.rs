@@ -629,7 +629,7 @@ fn documented_profile_is_the_draft_for_the_documented_pods() {
     world.0.add("world.yaml", &source("docs/examples/profiles/pods.yaml").text);
     let draft = world.0.run(&["init", "profile", "shop/ledger", "--world=world.yaml"]);
     let lines = draft.out.lines().filter(|it| !it.trim_start().starts_with('#'));
-    let parse = |text: &str| firebreak::yaml::read(text, usize::MAX).remove(0).unwrap().value;
+    let parse = |text: &str| firebreak::base::yaml::read(text, usize::MAX).remove(0).unwrap().value;
     assert_eq!(parse(&lines.collect::<Vec<_>>().join("\n")), parse(&profile));
     world.0.add("draft.yaml", &draft.out);
     let reasons = |pod| world.reasons(&kill(&[pod]), &["--policy=draft.yaml"]);
@@ -653,7 +653,7 @@ fn draft_covers_every_rack_and_every_instance() {
         ];
         let draft =
             World::new(&pods, &[]).0.run(&["init", "profile", "tal-a", "--world=world.yaml"]);
-        let draft = firebreak::yaml::read(&draft.out, usize::MAX).remove(0).unwrap().value;
+        let draft = firebreak::base::yaml::read(&draft.out, usize::MAX).remove(0).unwrap().value;
         assert_eq!(draft["spec"]["members"]["matchLabels"]["app"], "tally");
         let databases = World::new(&pods, &[draft]).databases();
         let sizes: Vec<&Value> = databases.iter().map(|it| &it["size"]).collect();

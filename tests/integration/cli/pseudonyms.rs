@@ -3,11 +3,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use firebreak::cli::hash_names::pseudonymize;
+use firebreak::base::object::Object;
+use firebreak::base::pseudonymize::Pseudonymizer;
+use firebreak::cli::commands::hash_names::pseudonymize;
+use firebreak::cli::commands::snapshot;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::cli::{examples, snapshot};
-use firebreak::object::Object;
-use firebreak::pseudonymize::Pseudonymizer;
 use serde_json::{Value, json};
 
 use crate::cluster::watch::fake::cluster_of;

@@ -393,7 +393,8 @@ fn automated_scenarios_are_imported_as_experiments() {
     let ended = dr(&list, &args);
     assert_eq!(ended.code, Some(2), "{}", ended.describe());
     assert!(ended.out.contains("# Odd fault: not imported: "), "{}", ended.describe());
-    let documents = firebreak::yaml::read(&ended.out, firebreak::yaml::MAX_DOCUMENT_BYTES);
+    let documents =
+        firebreak::base::yaml::read(&ended.out, firebreak::base::yaml::MAX_DOCUMENT_BYTES);
     let values: Vec<Value> = documents.into_iter().map(|it| it.unwrap().value).collect();
     assert_eq!(values.len(), 2, "{}", ended.out);
     assert_eq!(values[0]["metadata"]["name"], "single-mysql-pod-failure");

@@ -3,7 +3,7 @@
 use std::os::unix::fs::symlink;
 use std::time::{Duration, Instant};
 
-use firebreak::yaml;
+use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use super::fleet::{Fleet, postgres};

@@ -59,7 +59,7 @@ fn runs_are_closer_together_in_shorter_windows() {
     let pace = |policy: &Value| {
         let output = check(&suite(&json!({"every": "1d"})), policy);
         let interval = output.out.split(", ").find_map(|part| part.strip_suffix(" apart"));
-        firebreak::calendar::duration::parse_duration(interval.expect(&output.out))
+        firebreak::base::calendar::duration::parse_duration(interval.expect(&output.out))
             .unwrap()
             .as_secs()
     };

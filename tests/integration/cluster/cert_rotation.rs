@@ -4,11 +4,11 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use firebreak::k8s::Clock;
-use firebreak::tls::ServingCert;
-use firebreak::tls::cert_info::CertInfo;
-use firebreak::tls::rotation::RotationConfig;
-use firebreak::tls::secret::{CertSecretConfig, reconcile_loop, reload_serving_cert};
+use firebreak::cluster::k8s::Clock;
+use firebreak::cluster::tls::ServingCert;
+use firebreak::cluster::tls::cert_info::CertInfo;
+use firebreak::cluster::tls::rotation::RotationConfig;
+use firebreak::cluster::tls::secret::{CertSecretConfig, reconcile_loop, reload_serving_cert};
 use jiff::{SignedDuration, Timestamp};
 use rustls::RootCertStore;
 use rustls::client::WebPkiServerVerifier;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use firebreak::config::{
+use firebreak::cluster::config::{
     CertificateSource, Config, ConfigSources, LogFormat, SETTINGS, Setting, SettingType,
     render_effective,
 };

@@ -3,8 +3,8 @@
 
 use std::fs;
 
-use firebreak::telemetry::metrics::table::{FamilyInfo, MetricKind};
-use firebreak::telemetry::metrics::{FAMILIES, metrics};
+use firebreak::cluster::telemetry::metrics::table::{FamilyInfo, MetricKind};
+use firebreak::cluster::telemetry::metrics::{FAMILIES, metrics};
 
 use crate::support::source::{root, source};
 

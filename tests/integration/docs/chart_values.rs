@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use firebreak::yaml;
+use firebreak::base::yaml;
 use regex::Regex;
 use serde_json::Value;
 

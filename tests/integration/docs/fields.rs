@@ -4,7 +4,7 @@
 use std::fmt::Write as _;
 use std::fs;
 
-use firebreak::fault::Action;
+use firebreak::chaos::Action;
 use serde_json::Value;
 
 use crate::support::source::{root, source};
@@ -198,7 +198,7 @@ impl Reference {
 
 fn generate_reference() -> String {
     let mut reference = Reference::default();
-    for crd in firebreak::run::crds() {
+    for crd in firebreak::api::all_crds() {
         for version in crd.spec.versions {
             let schema = serde_json::to_value(version.schema.unwrap().open_api_v3_schema).unwrap();
             reference.write_kind(&crd.spec.names.kind, &schema);

@@ -3,7 +3,6 @@
 pub(crate) mod annotations;
 pub(crate) mod chart_values;
 pub(crate) mod fields;
-pub(crate) mod library_example;
 pub(crate) mod pages;
 pub(crate) mod readme;
 pub(crate) mod report;

@@ -4,8 +4,8 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use firebreak::manifests::rbac::{AGGREGATE_LABEL, roles_and_bindings};
-use firebreak::yaml;
+use firebreak::base::yaml;
+use firebreak::server::manifests::rbac::{AGGREGATE_LABEL, roles_and_bindings};
 use regex::Regex;
 use serde_json::Value;
 

@@ -9,7 +9,7 @@ use firebreak::cel::functions::{Function, LIBRARIES};
 use firebreak::cel::{
     CostBudget, Declaration, Environment, EvalResult, SYNTAX_FORMS, Scope, to_json,
 };
-use firebreak::policy::rules::{SHAPES, VARIABLES};
+use firebreak::guard::policy::rules::{SHAPES, VARIABLES};
 use serde_json::Value as Json;
 
 /// A scope without variables.

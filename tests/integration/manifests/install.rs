@@ -6,12 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::process::Command;
 
-use firebreak::calendar::parse_duration;
-use firebreak::config::{CertificateSource, Config, ConfigSources};
-use firebreak::k8s::resources::of_kind;
-use firebreak::manifests::backups::mutating_configuration;
-use firebreak::manifests::webhooks::{MatchConditionSupport, validating_configuration};
-use firebreak::yaml;
+use firebreak::base::calendar::parse_duration;
+use firebreak::base::yaml;
+use firebreak::cluster::config::{CertificateSource, Config, ConfigSources};
+use firebreak::cluster::k8s::resources::of_kind;
+use firebreak::server::manifests::backups::mutating_configuration;
+use firebreak::server::manifests::webhooks::{MatchConditionSupport, validating_configuration};
 use serde_json::{Value, json};
 
 use crate::manifests::webhook_config::{as_string, assert_up_to_date, string_list};

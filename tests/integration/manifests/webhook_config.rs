@@ -6,15 +6,16 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use firebreak::cli::manifests::{CompatibilityArgs, ManifestPart, to_yaml};
-use firebreak::inventory::watched_group_kinds;
-use firebreak::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
-use firebreak::manifests::backups::mutating_configuration;
-use firebreak::manifests::entries::{ENTRIES, WebhookEntry};
-use firebreak::manifests::webhooks::{
+use firebreak::base::yaml;
+use firebreak::cli::commands::manifests::{CompatibilityArgs, ManifestPart, to_yaml};
+use firebreak::cluster::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
+use firebreak::model::inventory::watched_group_kinds;
+use firebreak::server::manifests::backups::mutating_configuration;
+use firebreak::server::manifests::entries::{ENTRIES, WebhookEntry};
+use firebreak::server::manifests::webhooks::{
     MatchConditionSupport, deletion_configuration, validating_configuration,
 };
-use firebreak::{backup, fault, yaml};
+use firebreak::{backup, chaos};
 use serde_json::{Value, json};
 
 use crate::support::source::{root, source};
@@ -92,7 +93,7 @@ pub(crate) fn assert_up_to_date(path: &str, generated: &str) {
 
 #[test]
 fn every_kind_with_a_reader_is_sent_to_the_webhook() {
-    for (group, kind) in fault::kinds() {
+    for (group, kind) in chaos::kinds() {
         let rows = of_kind(group, kind);
         assert!(!rows.is_empty(), "{kind} in group \"{group}\" is not in the resource table");
         for row in rows {

@@ -6,11 +6,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::sync::{Mutex, PoisonError};
 
-use firebreak::calendar::parse_duration;
-use firebreak::ledger::Ledger;
-use firebreak::ledger::spec::BlastLedger;
-use firebreak::run::spec::{ExperimentRun, SanctionedExperiment};
-use firebreak::yaml;
+use firebreak::api::experiment::{ExperimentRun, SanctionedExperiment};
+use firebreak::api::ledger::BlastLedger;
+use firebreak::base::calendar::parse_duration;
+use firebreak::base::yaml;
+use firebreak::guard::ledger::Ledger;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -100,7 +100,7 @@ fn flags(command: &[&str], found: &mut BTreeSet<String>) {
 }
 
 /// Compiles only while the inventory can be used inside `catch_unwind`, as it could when released.
-const _: fn(&firebreak::inventory::Inventory) -> bool =
+const _: fn(&firebreak::model::inventory::Inventory) -> bool =
     |inventory| std::panic::catch_unwind(|| inventory.pods().len()).is_ok();
 
 #[test]

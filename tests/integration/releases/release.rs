@@ -139,7 +139,7 @@ fn release_has_a_package_of_the_chart() {
 
 fn assert_krew_manifest_matches_archive(files: &BTreeMap<String, Vec<u8>>, archive: &str) {
     let text = |name: &str| String::from_utf8_lossy(&files[name]);
-    let mut documents = firebreak::yaml::read(&text("firebreak.yaml"), usize::MAX);
+    let mut documents = firebreak::base::yaml::read(&text("firebreak.yaml"), usize::MAX);
     let spec = documents.remove(0).unwrap().value["spec"].take();
     assert_eq!(spec["version"], format!("v{VERSION}"));
     let platform = &spec["platforms"][0];

@@ -1,9 +1,9 @@
 //! Validation and pinning of SanctionedExperiments. A spec whose runs could not be started, pinned
 //! or ended is rejected with the offending field. A pinned object cannot hit any other pod.
 
-use firebreak::fault::ReferencedObjects;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos::ReferencedObjects;
+use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::run::pin;
 use firebreak::run::pin::{FENCE_ANNOTATION, PinError, RUN_LABEL, RunRef, Victim};
 use firebreak::run::sanctioned::CompiledExperiment;

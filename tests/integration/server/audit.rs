@@ -5,17 +5,19 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use firebreak::config::{Config, ConfigSources};
-use firebreak::controller::audit::{AuditStatus, Auditor, REPORT_APIS, ReportApi, report_name};
-use firebreak::controller::policy_status;
-use firebreak::fault::Accounts;
-use firebreak::inventory::ClusterCache;
-use firebreak::k8s::backup_cache::BackupCache;
-use firebreak::k8s::view::{View, ViewSource};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::policy::spec::GROUP;
-use firebreak::webhook::backup::Injector;
+use firebreak::api::policy::GROUP;
+use firebreak::base::object::Object;
+use firebreak::chaos::Accounts;
+use firebreak::cluster::config::{Config, ConfigSources};
+use firebreak::cluster::k8s::backup::Injector;
+use firebreak::cluster::k8s::backup_cache::BackupCache;
+use firebreak::cluster::k8s::view::{View, ViewSource};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::ClusterCache;
+use firebreak::server::controller::audit::{
+    AuditStatus, Auditor, REPORT_APIS, ReportApi, report_name,
+};
+use firebreak::server::controller::policy_status;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 use tokio::task::JoinHandle;

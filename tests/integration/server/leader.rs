@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
-use firebreak::controller::leader::{LeaderElector, LeaderTask, LeaseConfig};
-use firebreak::k8s::Clock;
-use firebreak::webhook::listener::ListenerPhase;
+use firebreak::cluster::k8s::Clock;
+use firebreak::server::connections::ListenerPhase;
+use firebreak::server::controller::leader::{LeaderElector, LeaderTask, LeaseConfig};
 use jiff::{SignedDuration, Timestamp};
 use tokio::sync::watch;
 use tokio::task::JoinHandle;

@@ -21,8 +21,8 @@ use firebreak::backup::{
     self, ClusterLookup, Defaults, Injection, InjectionContext, MAX_WARNING_LEN, Schema,
     SecretState,
 };
-use firebreak::object::Object;
-use firebreak::request::{Operation, Request};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request};
 use serde_json::{Map, Value, json};
 
 use crate::quick::guard::judge::spec::{

@@ -3,7 +3,8 @@
 
 use std::fmt::Write as _;
 
-use firebreak::yaml::{self, Document, SyntaxError};
+use firebreak::base::yaml;
+use firebreak::base::yaml::{Document, SyntaxError};
 use serde_json::{Value, json};
 
 /// A manifest that uses a range of YAML syntax.
@@ -71,7 +72,7 @@ fn every_field_has_its_line_and_column() {
 
 #[test]
 fn every_path_a_reader_may_report_is_found() {
-    let object = firebreak::object::Object::new(values(POD_CHAOS).remove(0)).unwrap();
+    let object = firebreak::base::object::Object::new(values(POD_CHAOS).remove(0)).unwrap();
     let documents = documents(POD_CHAOS);
     let positions = &documents[0].as_ref().unwrap().positions;
     let mut pending = vec![object.root()];

@@ -1,7 +1,8 @@
 //! Oversized and recursive Argo Workflows: reading always terminates, and never overlooks chaos.
 
-use firebreak::fault::{self, Experiment, ReferencedObjects, Unreadable};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::{Experiment, ReferencedObjects, Unreadable};
 use serde_json::{Value, json};
 
 const KILL: &str = "{apiVersion: chaos-mesh.org/v1alpha1, kind: PodChaos, \
@@ -13,7 +14,7 @@ fn read(spec: &Value) -> Result<Option<Experiment>, Unreadable> {
         "apiVersion": "argoproj.io/v1alpha1", "kind": "Workflow",
         "metadata": {"name": "x", "namespace": "db"}, "spec": spec
     }));
-    fault::read(&object.unwrap(), ReferencedObjects::NONE)
+    chaos::read(&object.unwrap(), ReferencedObjects::NONE)
 }
 
 fn kill(name: &str) -> Value {

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::chaos_mesh::selector::{Installation, mode, selection};
-use firebreak::fault::{Mode, Selection, Unreadable};
-use firebreak::inventory::{Candidates, Inventory, Origin, SelectionTime};
-use firebreak::object::{Field, Object};
+use firebreak::base::object::{Field, Object};
+use firebreak::chaos::chaos_mesh::selector::{Installation, mode, selection};
+use firebreak::chaos::{Mode, Selection, Unreadable};
+use firebreak::model::inventory::{Candidates, Inventory, Origin, SelectionTime};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::{self, Experiment, FaultTarget, ReferencedObjects, Target, Unreadable};
-use firebreak::inventory::{Inventory, Origin, SelectionTime};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::{Experiment, FaultTarget, ReferencedObjects, Target, Unreadable};
+use firebreak::model::inventory::{Inventory, Origin, SelectionTime};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -48,7 +49,7 @@ impl Input {
     }
 
     fn read(&self) -> Result<Experiment, Unreadable> {
-        let read = fault::read(&self.engine(), ReferencedObjects::NONE)?;
+        let read = chaos::read(&self.engine(), ReferencedObjects::NONE)?;
         Ok(read.unwrap())
     }
 

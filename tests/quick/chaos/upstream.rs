@@ -2,9 +2,10 @@
 
 use std::path::{Path, PathBuf};
 
-use firebreak::fault::{self, Lifetime, ReferencedObjects};
-use firebreak::object::Object;
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::chaos;
+use firebreak::chaos::{Lifetime, ReferencedObjects};
 
 use crate::support::upstream;
 
@@ -58,7 +59,7 @@ fn read_all(tool: &str, expected_errors: &[ExpectedError]) -> usize {
     for (path, object) in manifests(tool) {
         let path = path.display().to_string();
         let reason = expected_errors.iter().find(|(part, _)| path.contains(part));
-        match (fault::read(&object, ReferencedObjects::NONE), reason) {
+        match (chaos::read(&object, ReferencedObjects::NONE), reason) {
             (Ok(Some(_)), None) => read += 1,
             (Ok(None), None) | (Err(_), Some(_)) => {}
             (Err(error), None) => panic!("{path}: {error}"),
@@ -82,7 +83,7 @@ fn every_chaos_mesh_example_is_read() {
 fn tool_installation_manifests_are_not_chaos() {
     let argo = manifests("argo").into_iter();
     for (path, object) in argo.chain(manifests("litmus/crds")) {
-        let read = fault::read(&object, ReferencedObjects::NONE);
+        let read = chaos::read(&object, ReferencedObjects::NONE);
         assert_eq!(read, Ok(None), "{}", path.display());
     }
 }
@@ -115,7 +116,7 @@ fn every_litmus_engine_is_read_once_it_has_a_target() {
             });
         }
         let engine = Object::new(value).unwrap();
-        let experiment = fault::read(&engine, ReferencedObjects::NONE)
+        let experiment = chaos::read(&engine, ReferencedObjects::NONE)
             .unwrap_or_else(|e| panic!("{}: {e}", path.display()));
         assert!(experiment.is_some(), "{}", path.display());
         read += 1;
@@ -127,7 +128,7 @@ fn every_litmus_engine_is_read_once_it_has_a_target() {
 #[ignore = "needs upstream"]
 fn litmus_chaos_experiments_have_no_faults_and_are_accepted() {
     for (path, object) in manifests("litmus/experiments") {
-        let experiment = fault::read(&object, ReferencedObjects::NONE).unwrap().unwrap();
+        let experiment = chaos::read(&object, ReferencedObjects::NONE).unwrap().unwrap();
         assert!(experiment.faults.is_empty(), "{}", path.display());
         let errors = &experiment.refusals;
         assert!(errors.is_empty(), "{}: {errors:?}", path.display());
@@ -147,7 +148,7 @@ fn every_litmus_engine_is_accepted_with_published_experiments() {
         value["spec"]["appinfo"] = serde_json::json!({
             "appns": "db", "applabel": "app=pg", "appkind": "statefulset"
         });
-        let read = fault::read(&Object::new(value).unwrap(), &referenced).unwrap();
+        let read = chaos::read(&Object::new(value).unwrap(), &referenced).unwrap();
         let errors = read.unwrap().refusals;
         assert!(errors.is_empty(), "{path}: {errors:?}");
     }
@@ -225,7 +226,7 @@ fn minimal_engine(name: &str) -> Object {
 }
 
 fn duration_seconds(name: &str, referenced: &ReferencedObjects) -> Option<u64> {
-    let read = fault::read(&minimal_engine(name), referenced);
+    let read = chaos::read(&minimal_engine(name), referenced);
     let read = read.unwrap_or_else(|error| panic!("{name}: {error}"));
     match read.unwrap().faults[0].lifetime {
         Lifetime::For(duration) => Some(duration.as_secs()),

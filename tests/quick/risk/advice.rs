@@ -1,8 +1,8 @@
 //! Advice that once caused an outage, had no effect, or blocked a repair. The inputs are in
 //! `tests/data/advice`.
 
-use firebreak::k8s::resources::resources;
-use firebreak::yaml;
+use firebreak::base::yaml;
+use firebreak::cluster::k8s::resources::resources;
 use regex::Regex;
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! Inputs, formats and exit codes.
 
-use firebreak::fault::ReferencedObjects;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos::ReferencedObjects;
 use firebreak::run::sanctioned::CompiledExperiment;
 use serde_json::json;
 

@@ -1,7 +1,7 @@
 //! `--drain-order` and `--may-drain`: where pods land, what is announced, and the printed steps.
 
-use firebreak::inventory::trim_for_recording;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::trim_for_recording;
 use serde_json::{Value, json};
 
 use super::{HOST, World, ZONE, items};

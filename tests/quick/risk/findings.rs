@@ -1,8 +1,8 @@
 //! Each kind of finding, with a case that has it and one that does not.
 
 use fastrand::Rng;
-use firebreak::inventory::{families, trim_for_recording};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::{families, trim_for_recording};
 use regex::Regex;
 use serde_json::{Value, json};
 

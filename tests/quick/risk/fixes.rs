@@ -3,7 +3,7 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
 use fastrand::Rng;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
 use super::{CNPG, HOST, World, ZONE, items};

@@ -6,7 +6,7 @@ use std::process::{Child, Stdio};
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use firebreak::yaml;
+use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use crate::support::command::{TempDir, firebreak_command};

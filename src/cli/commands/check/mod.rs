@@ -52,8 +52,6 @@ use base::Base;
 use gate::Gate;
 use verdicts::CheckOutput;
 
-pub use crate::compat::cli_paths::cli_check::*;
-
 /// Warning for an object whose pods are not in the files.
 pub(super) const NOT_EVALUATED: &str = "limits that depend on its pods (primary, quorum, healthy pods, \
     PodDisruptionBudgets) were not evaluated; specify --world or --context to evaluate them";

@@ -26,8 +26,6 @@ use crate::guard::policy::PolicySet;
 use crate::model::inventory::{ClusterCache, Inventory};
 use crate::server::webhook::handlers::MutatingWebhook;
 
-pub use crate::compat::cli_paths::cli_demo_backup::*;
-
 /// File of the database that the demo shows.
 const EXAMPLE_FILE: &str = "examples/databases/percona-xtradb.yaml";
 

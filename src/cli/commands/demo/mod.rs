@@ -34,8 +34,6 @@ use crate::server::webhook::handlers::ValidatingWebhook;
 use backup::{mutating_webhook, show_database};
 use client::Client;
 
-pub use crate::compat::cli_paths::cli_demo::*;
-
 /// Arguments of `demo`.
 #[derive(Debug, Clone, Args)]
 pub struct DemoArgs {

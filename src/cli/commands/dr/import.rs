@@ -21,8 +21,6 @@ use crate::cli::terminal::Outcome;
 use crate::model::inventory::Inventory;
 use crate::run::disaster::{PROBE_SECRET, Scenario, ScenarioList};
 
-pub use crate::compat::cli_paths::cli_dr_import::*;
-
 /// Workload kinds. Any other kind is treated as a database.
 const WORKLOAD_KINDS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
 

@@ -22,7 +22,6 @@ use coverage::CoverageArgs;
 use import::DrImportArgs;
 
 pub use crate::cli::inputs::scenarios::{read_document, read_scenarios};
-pub use crate::compat::cli_paths::cli_dr::*;
 
 /// Arguments of `dr`.
 #[derive(Debug, Clone, Args)]

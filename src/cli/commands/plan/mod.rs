@@ -28,8 +28,6 @@ use crate::run::sanctioned::{KIND, is_restore_drill};
 use crate::run::suite::{self, Suite};
 use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 
-pub use crate::compat::cli_paths::cli_plan::*;
-
 /// Arguments of `plan`.
 #[derive(Debug, Clone, Args)]
 pub struct PlanArgs {

@@ -29,8 +29,6 @@ use crate::cli::terminal::Format;
 use crate::cli::terminal::sanitize::write_sanitized;
 use crate::cli::terminal::style::Paint;
 
-pub use crate::compat::cli_paths::cli_plan_offers::*;
-
 /// Output of `plan --backup --format json`.
 #[derive(Debug, Serialize)]
 struct OfferReport {

@@ -22,8 +22,6 @@ use crate::cli::terminal::yaml_text::to_yaml;
 use crate::model::inventory::ClusterCache;
 use crate::server::recording::{RecordedReview, ReplayInputs as Recorded};
 
-pub use crate::compat::cli_paths::cli_replay_case::*;
-
 /// Metadata fields that the API server and tools add.
 const GENERATED_METADATA: &[&str] =
     &["creationTimestamp", "generation", "managedFields", "resourceVersion", "selfLink", "uid"];

@@ -19,8 +19,6 @@ use crate::guard::policy::PolicySet;
 use crate::server::recording::RecordedReview;
 use report::{ReplayReport, ReplayResult, ReplaySummary};
 
-pub use crate::compat::cli_paths::cli_replay::*;
-
 /// File extensions of recordings.
 const EXTENSIONS: &[&str] = &["json"];
 

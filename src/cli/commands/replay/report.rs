@@ -12,8 +12,6 @@ use crate::cli::terminal::style::Paint;
 use crate::guard::policy::PolicySet;
 use crate::server::recording::RecordedReview;
 
-pub use crate::compat::cli_paths::cli_replay_report::*;
-
 /// Output of `replay --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]

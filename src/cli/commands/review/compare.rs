@@ -17,8 +17,6 @@ use crate::cli::inputs::manifest::Manifest;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, Violation, WindowTime};
 
-pub use crate::compat::cli_paths::cli_review_compare::*;
-
 /// Verdicts of both versions on one object.
 pub struct VerdictPair {
     /// Source location of the object.

@@ -8,8 +8,6 @@ use serde_json::Value;
 use super::clauses::{Clause, clauses};
 use super::version::PolicyVersion;
 
-pub use crate::compat::cli_paths::cli_review_diff::*;
-
 /// A policy or Exemption that was added, removed or changed.
 #[derive(Debug, PartialEq, Serialize)]
 pub struct PolicyChange {

@@ -11,8 +11,6 @@ use crate::cli::inputs::location::SourceLocation;
 use crate::cli::report::formats::location::{FileLocation, RepoRoot};
 use crate::cli::report::formats::{EntryStatus, Finding, Findings, ReportEntry, Severity};
 
-pub use crate::compat::cli_paths::cli_review_findings::*;
-
 /// Converts a report to findings, located in the new version `after`. `fails` selects the changes
 /// that fail the command.
 #[must_use]

@@ -6,8 +6,6 @@ use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 
-pub use crate::compat::cli_paths::cli_review_git::*;
-
 /// Prefix of the file mode of a symlink.
 const SYMLINK_MODE_PREFIX: &str = "120";
 

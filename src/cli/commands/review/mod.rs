@@ -37,8 +37,6 @@ use report::{ChangeKind, ReviewReport, ReviewTerms, review_clusters};
 use version::PolicyVersion;
 use weakening::{ENDED_BY_FIRST_POLICY, WeakenedPolicy};
 
-pub use crate::compat::cli_paths::cli_review::*;
-
 const NOTHING_COMPARED: &str = "no chaos object was compared, so nothing is known about the change; name \
     files with chaos objects, or list them in the `paths` of .firebreak.yaml";
 

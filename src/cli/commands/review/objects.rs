@@ -27,8 +27,6 @@ use crate::guard::judge::{partition_owned, without_status};
 use crate::model::inventory::{ClusterCache, Inventory, Origin};
 use crate::run::sanctioned::KIND;
 
-pub use crate::compat::cli_paths::cli_review_objects::*;
-
 /// Arguments that select the chaos objects and the cluster.
 #[derive(Debug, Clone, Args)]
 pub struct ReviewInputArgs {

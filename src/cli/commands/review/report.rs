@@ -17,8 +17,6 @@ use crate::cli::report::{self, NotJudged, ReportedObject, ReportedViolation, VER
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, ReasonCode, Violation};
 
-pub use crate::compat::cli_paths::cli_review_report::*;
-
 /// Output of `review --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]

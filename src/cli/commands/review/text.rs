@@ -13,8 +13,6 @@ use crate::cli::report::formats::markdown::truncate;
 use crate::cli::terminal::style::Paint;
 use crate::guard::judge::Decision;
 
-pub use crate::compat::cli_paths::cli_review_text::*;
-
 /// Maximum number of lines in a list. `--format json` has no limit.
 const MAX_LIST_LINES: usize = 50;
 

@@ -14,8 +14,6 @@ use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader};
 use crate::guard::policy::PolicySet;
 
-pub use crate::compat::cli_paths::cli_review_version::*;
-
 /// One version of the policies and Exemptions.
 pub struct PolicyVersion {
     /// The path or revision, as given.

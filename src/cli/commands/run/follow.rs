@@ -27,8 +27,6 @@ use crate::cluster::k8s::stored_runs::approval_request;
 use crate::run::narrative::{Narrative, preflight_summary};
 use crate::run::restore::network::ISOLATION_CHECK;
 
-pub use crate::compat::cli_paths::cli_runs_follow::*;
-
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Maximum time to keep retrying while the API server is unavailable.
 const RETRY_TIMEOUT: Duration = Duration::from_mins(1);

@@ -43,8 +43,6 @@ use crate::cli::inputs::webhook_state::WebhookState;
 pub use chaos::ChaosRow;
 use paused::PausedRow;
 
-pub use crate::compat::cli_paths::cli_status::*;
-
 const EMERGENCY_STOP_KIND: &str = "EmergencyStop";
 
 /// Interval between polls with `--watch`.

@@ -14,8 +14,6 @@ use crate::base::request::Request;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::guard::judge::Decision;
 
-pub use crate::compat::cli_paths::cli_test_case::*;
-
 /// Error for a test without a policy.
 const NO_POLICY: &str = "test has no policy, expected `policy` in the test, a policy file with the same base name as \
  the Markdown file, or --policy";

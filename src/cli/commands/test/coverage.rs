@@ -14,8 +14,6 @@ use crate::cli::inputs::manifest::Manifest;
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{PolicyCase, applicable_policies};
 
-pub use crate::compat::cli_paths::cli_test_coverage::*;
-
 /// Identifies a limit or rule by file, line, policy name and clause name.
 type ClauseKey = (String, usize, String, String);
 

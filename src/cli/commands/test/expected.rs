@@ -9,8 +9,6 @@ use serde::Serialize;
 use crate::guard::judge::Verdict;
 use crate::guard::policy::Violation;
 
-pub use crate::compat::cli_paths::cli_test_expected::*;
-
 /// The decisions that a verdict can start with. `NotJudged` is distinct from `Allow`.
 pub const DECISIONS: [&str; 4] = ["Allow", "Warn", "Deny", "NotJudged"];
 

@@ -6,8 +6,6 @@ use super::report::{TestReport, TestResult, coverage_summary};
 use crate::cli::report::formats::location::RepoRoot;
 use crate::cli::report::formats::{EntryStatus, Finding, Findings, ReportEntry, Severity};
 
-pub use crate::compat::cli_paths::cli_test_findings::*;
-
 /// Converts a report to findings.
 #[must_use]
 pub fn from_report(report: &TestReport) -> Findings {

@@ -36,8 +36,6 @@ use report::{TestReport, TestResult, format_diff};
 use update::LineEdit;
 use yaml::YamlParser;
 
-pub use crate::compat::cli_paths::cli_test::*;
-
 /// Extensions of files that may contain tests.
 const EXTENSIONS: &[&str] = &["md", "yaml", "yml", "json"];
 

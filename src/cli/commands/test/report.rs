@@ -11,8 +11,6 @@ use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::report::formats::markdown::{code, escape, fenced};
 use crate::cli::terminal::style::Paint;
 
-pub use crate::compat::cli_paths::cli_test_report::*;
-
 /// Output of `test --format json`.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]

@@ -8,8 +8,6 @@ use super::yaml::format_expect;
 use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
 use crate::cli::inputs::location::InputFailure;
 
-pub use crate::compat::cli_paths::cli_test_update::*;
-
 /// Replacement for a range of lines.
 pub struct LineEdit {
     span: LineSpan,

@@ -13,8 +13,6 @@ use crate::guard::judge::EXEMPT_IN_CLUSTER;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Violation};
 
-pub use crate::compat::cli_paths::cli_formats_entry::*;
-
 /// Result for one object or one unreadable input.
 #[derive(Debug, Clone)]
 pub struct ReportEntry {

@@ -8,8 +8,6 @@ use super::explanations::explanation;
 use super::{EntryStatus, Finding, Findings, ReportEntry, escape_invisible, unique};
 use crate::cli::terminal::sanitize::escape_ci_commands;
 
-pub use crate::compat::cli_paths::cli_formats_markdown::*;
-
 /// Maximum length of a comment in characters. GitHub accepts 65,536.
 const MAX_COMMENT_LENGTH: usize = 60_000;
 

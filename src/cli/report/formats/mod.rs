@@ -23,8 +23,6 @@ pub use crate::base::object::escape_invisible;
 use crate::cli::terminal::Format;
 pub use entry::{EntryStatus, Finding, ReportEntry, Severity};
 
-pub use crate::compat::cli_paths::cli_formats::*;
-
 /// Output format for a CI system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum CiFormat {

@@ -21,5 +21,3 @@ pub use shapes::{SHAPES, environment};
 
 pub(super) use compile::CompiledRules;
 pub(super) use evaluate::RuleEvaluator;
-
-pub use crate::compat::core_paths::policy_rules::*;

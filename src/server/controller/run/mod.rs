@@ -71,8 +71,6 @@ use kube::Client;
 pub(crate) use caches::{RunCaches, STOP_POLL_INTERVAL};
 pub(crate) use suites::SuiteController;
 
-pub use crate::compat::server_paths::controller_run::*;
-
 use crate::admit::account;
 use crate::cluster::k8s::Clock;
 use crate::cluster::k8s::dynamic::DynamicClient;

@@ -5,5 +5,3 @@ mod fence;
 
 pub(crate) use access::access_denial;
 pub use fence::Fence;
-
-pub use crate::compat::server_paths::webhook_run::*;

@@ -1,6 +1,6 @@
 //! Tests that the leader probes the backup storage, with credentials from a selected namespace or its own.
 
-use firebreak::tls::EphemeralCa;
+use firebreak::cluster::tls::EphemeralCa;
 use serde_json::{Value, json};
 
 use crate::harness::{TestCluster, within};

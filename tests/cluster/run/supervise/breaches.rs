@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use firebreak::controller::audit::REPORT_APIS;
+use firebreak::server::controller::audit::REPORT_APIS;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

@@ -3,7 +3,7 @@
 
 use std::iter::successors;
 
-use firebreak::calendar::{Dialect, Schedule, zone};
+use firebreak::base::calendar::{Dialect, Schedule, zone};
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use firebreak::calendar::{Dialect, Schedule, ScheduleError, zone};
+use firebreak::base::calendar::{Dialect, Schedule, ScheduleError, zone};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;

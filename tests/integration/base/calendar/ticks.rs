@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use firebreak::calendar::{Dialect, Schedule, zone};
+use firebreak::base::calendar::{Dialect, Schedule, zone};
 use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use firebreak::calendar::{
+use firebreak::base::calendar::{
     AllowedHours, Blackout, BlackoutPeriod, ClosedReason, Dialect, Schedule, WindowError, Windows,
     zone,
 };

@@ -1,7 +1,8 @@
 //! Objects with an unexpected value in each field in turn: reading always returns a result.
 
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::ReferencedObjects;
 
 use crate::quick::guard::judge::spec::all_spec_objects;
 use crate::support::mangle::{collect_paths, odd_values};
@@ -31,5 +32,5 @@ fn mangled_chaos_object_is_still_recognized_as_chaos() {
 }
 
 fn is_chaos(object: &Object) -> bool {
-    fault::read(object, ReferencedObjects::NONE).map_or(true, |read| read.is_some())
+    chaos::read(object, ReferencedObjects::NONE).map_or(true, |read| read.is_some())
 }

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 
-use firebreak::object::escape_to_one_line;
+use firebreak::base::object::escape_to_one_line;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir};

@@ -6,13 +6,15 @@ mod log;
 use std::sync::Arc;
 use std::time::Duration;
 
-use firebreak::cli::examples::now;
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::k8s::client::{ClientOptions, ConfigSource, connect};
-use firebreak::k8s::view::{View, ViewSource as _};
-use firebreak::k8s::watch::{ServedKind, Watch, WatchSettings, WatchState, WatchStatus, read};
-use firebreak::object::Object;
-use firebreak::policy::Reason;
+use firebreak::base::object::Object;
+use firebreak::cli::inputs::examples::now;
+use firebreak::cluster::k8s::client::{ClientOptions, ConfigSource, connect};
+use firebreak::cluster::k8s::view::{View, ViewSource as _};
+use firebreak::cluster::k8s::watch::{
+    ServedKind, Watch, WatchSettings, WatchState, WatchStatus, read,
+};
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::Reason;
 use serde_json::{Value, json};
 
 use crate::support::command::TempDir;
@@ -643,8 +645,10 @@ fn pod_kill() -> Object {
 
 fn verdict(watch: &Watch) -> Verdict {
     let View { inventory, policies } = view(watch);
-    let request =
-        firebreak::request::Request::create(pod_kill(), firebreak::request::User::default());
+    let request = firebreak::base::request::Request::create(
+        pod_kill(),
+        firebreak::base::request::User::default(),
+    );
     judge(&inventory, &policies, &request, now())
 }
 

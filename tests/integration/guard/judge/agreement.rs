@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::sync::Arc;
 
-use firebreak::cli::examples;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::webhook::handlers::ValidatingWebhook;
+use firebreak::server::webhook::handlers::ValidatingWebhook;
 use serde_json::Value;
 
 use crate::server::webhook::validating::{guard, send};

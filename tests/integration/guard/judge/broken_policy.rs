@@ -1,12 +1,13 @@
 //! An invalid policy in the cluster denies all chaos until it is fixed, because its intended limits
 //! are unknown.
 
-use firebreak::cli::examples::{self, now};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Reason};
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::cli::inputs::examples;
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::{PolicySet, Reason};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 fn object(value: Value) -> Object {

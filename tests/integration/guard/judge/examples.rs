@@ -9,7 +9,8 @@ use std::sync::Arc;
 use firebreak::backup;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::databases::BackupContextSource;
-use firebreak::cli::{backups, examples};
+use firebreak::cli::inputs::examples;
+use firebreak::cli::report::backup_defaults;
 use serde_json::Value;
 
 use crate::server::webhook::validating::{guard, send};
@@ -104,9 +105,9 @@ fn every_example_database_gets_its_expected_backup_defaults() {
     let databases = examples::databases().unwrap();
     let defaults = examples::backup_defaults().unwrap();
     let lookup = BackupContextSource::Files(Box::new(databases.vicinity));
-    let results = lookup.inspect_all(&databases.subjects, &defaults, backups::preview);
+    let results = lookup.inspect_all(&databases.subjects, &defaults, backup_defaults::preview);
     let results = results.unwrap();
-    let got: Vec<String> = results.iter().map(backups::BackupPreview::summary).collect();
+    let got: Vec<String> = results.iter().map(backup_defaults::BackupPreview::summary).collect();
     assert_eq!(got, databases.expected);
     let kinds = results.iter().map(|it| &it.object().reference().kind);
     let kinds: BTreeSet<&String> = kinds.collect();

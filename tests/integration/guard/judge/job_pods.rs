@@ -1,11 +1,11 @@
 //! The pods of a Job that was already judged are not separate experiments.
 
-use firebreak::cli::examples::now;
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Violation};
-use firebreak::request::{Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::{PolicySet, Violation};
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
 const CONTROLLER: &str = "system:serviceaccount:kube-system:job-controller";

@@ -1,12 +1,12 @@
 //! Verdicts for a ServiceAccount that authorization does not recognize as a controller.
 
-use firebreak::cli::examples::now;
-use firebreak::fault::{Accounts, Recognition};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::chaos::{Accounts, Recognition};
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 use crate::manifests::install::documents;

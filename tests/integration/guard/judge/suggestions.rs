@@ -3,14 +3,14 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::cli::examples;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Change, Decision, Suggestion, Verdict, apply, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Reason, Violation};
-use firebreak::request::{Request, User};
+use firebreak::guard::judge::{Change, Decision, Suggestion, Verdict, apply, judge};
+use firebreak::guard::policy::{PolicySet, Reason, Violation};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 /// Violations that fewer targets or a shorter duration may fix.

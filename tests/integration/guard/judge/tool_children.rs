@@ -1,11 +1,11 @@
 //! Schedule runs and workflow steps, which the chaos tool creates: the ServiceAccounts that a
 //! policy must allow for them, and their minimum interval to other experiments.
 
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Violation};
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::{PolicySet, Violation};
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
 const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";

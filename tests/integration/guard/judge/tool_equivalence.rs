@@ -2,14 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::cli::examples::{self, Example};
+use firebreak::base::object::Object;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples;
+use firebreak::cli::inputs::examples::Example;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::webhook::review;
+use firebreak::cluster::k8s::review;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::Value;
 
 const DRILL_DIR: &str = "one-drill/";
@@ -66,7 +67,8 @@ fn drill_on_the_primary_is_denied_for_every_tool() {
         if BROADER_VARIANTS.iter().all(|(more, _)| name(&example) != *more) {
             assert_eq!(reasons, BTreeSet::from(["PrimaryAtRisk"]), "{context}");
             let sentence = "1 of 3 pods of StatefulSet database/pake-postgresql";
-            let hits = |it: &&firebreak::judge::ImpactSummary| it.sentence.contains(sentence);
+            let hits =
+                |it: &&firebreak::guard::judge::ImpactSummary| it.sentence.contains(sentence);
             assert_eq!(verdict.headline.iter().filter(hits).count(), 1, "{context}");
         }
     }

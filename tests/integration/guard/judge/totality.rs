@@ -1,13 +1,14 @@
 //! The judge is total and pure: every request gets a verdict, and always the same one.
 
-use firebreak::cli::examples::{self, now};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::cli::inputs::examples;
+use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
-use firebreak::webhook::review;
+use firebreak::cluster::k8s::review;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::Value;
 
 use crate::support::mangle::{collect_paths, odd_values};

@@ -5,14 +5,14 @@ use std::sync::Arc;
 use std::thread::sleep;
 use std::time::Duration;
 
-use firebreak::run::spec::run::ExperimentRunSpec;
-use firebreak::run::spec::sanctioned::{PreRunBackup, SanctionedExperimentStatus};
-use firebreak::run::spec::status::{ExperimentRunStatus, RunPhase};
-use firebreak::telemetry::metrics::gauges::{
+use firebreak::api::experiment::run::ExperimentRunSpec;
+use firebreak::api::experiment::sanctioned::{PreRunBackup, SanctionedExperimentStatus};
+use firebreak::api::experiment::status::{ExperimentRunStatus, RunPhase};
+use firebreak::cluster::telemetry::metrics::gauges::{
     ExperimentGaugeInput, RunGaugeInput, TargetGaugeInput, emergency_stop_gauges, experiment_gauges,
 };
-use firebreak::telemetry::metrics::table::{FamilyInfo, MetricKind};
-use firebreak::telemetry::metrics::{
+use firebreak::cluster::telemetry::metrics::table::{FamilyInfo, MetricKind};
+use firebreak::cluster::telemetry::metrics::{
     ExperimentLabels, FAMILIES, Family, Metrics, Sample, zero_init,
 };
 use jiff::Timestamp;

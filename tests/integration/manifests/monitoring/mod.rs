@@ -9,7 +9,7 @@ mod rules;
 
 use std::path::PathBuf;
 
-use firebreak::yaml;
+use firebreak::base::yaml;
 use serde_json::Value;
 
 use crate::support::source::source;

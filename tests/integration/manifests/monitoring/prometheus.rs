@@ -9,7 +9,7 @@ use std::sync::Arc;
 use std::thread;
 use std::time::{Duration, Instant};
 
-use firebreak::telemetry::metrics::{ExpositionFormat, Metrics};
+use firebreak::cluster::telemetry::metrics::{ExpositionFormat, Metrics};
 use serde_json::Value;
 
 use super::find_binary;

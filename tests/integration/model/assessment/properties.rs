@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use fastrand::Rng;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::{Inventory, Origin};
 
 use crate::quick::guard::judge::spec::{objects, sections};
 use crate::support::mangle::{collect_paths, odd_values};

@@ -1,10 +1,10 @@
 //! Judges every example with each kind in turn being one that firebreak cannot list.
 
-use firebreak::cli::examples;
-use firebreak::inventory::{Inventory, watched_kinds};
-use firebreak::judge::{Decision, judge};
-use firebreak::policy::PolicySet;
-use firebreak::request::Request;
+use firebreak::base::request::Request;
+use firebreak::cli::inputs::examples;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, watched_kinds};
 use serde_json::json;
 
 use crate::quick::model::inventory::facts::{example_world, policies, requests, watched_cluster};

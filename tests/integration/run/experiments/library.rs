@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::ReferencedObjects;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::chaos::ReferencedObjects;
 use firebreak::run::sanctioned::{CompiledExperiment, KIND};
-use firebreak::yaml;
 use serde_json::Value;
 
 use crate::support::source::{source, sources};

@@ -10,18 +10,18 @@ mod markdown;
 use std::collections::BTreeSet;
 use std::sync::{Arc, LazyLock};
 
-use firebreak::blast;
-use firebreak::cli::examples;
+use firebreak::api::experiment::sanctioned::{PreRunBackup, SubjectSpec, TargetRole};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::cluster;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Database, Inventory, PodId, Writer};
-use firebreak::judge::judge;
-use firebreak::object::Object;
-use firebreak::policy::{Enforcement, PolicyCase, PolicySet, evaluate};
-use firebreak::request::{Request, User};
+use firebreak::guard::blast;
+use firebreak::guard::judge::judge;
+use firebreak::guard::policy::{Enforcement, PolicyCase, PolicySet, evaluate};
+use firebreak::model::inventory::{Database, Inventory, PodId, Writer};
 use firebreak::run::pin::{RunRef, Victim};
 use firebreak::run::sanctioned::CompiledExperiment;
-use firebreak::run::spec::sanctioned::{PreRunBackup, SubjectSpec, TargetRole};
 use firebreak::run::{native, pin};
 
 use crate::manifests::webhook_config::assert_up_to_date;

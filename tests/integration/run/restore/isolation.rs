@@ -1,6 +1,6 @@
 //! A scratch instance reads the source's backups and cannot touch anything of the source.
 
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
 use super::{

@@ -208,7 +208,7 @@ async fn schedule_starts_a_drill_outside_the_windows_for_chaos() {
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"windows": {"blackouts": [blackout]}}});
     drill.cluster.store().put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
-    let views: &dyn firebreak::k8s::view::ViewSource = &drill.cluster;
+    let views: &dyn firebreak::cluster::k8s::view::ViewSource = &drill.cluster;
     assert_eq!(views.view(clock()()).policies.broken(), []);
     let clusters = || drill.cluster.list("/apis/postgresql.cnpg.io/v1/clusters").len();
     drill.run(drill.until(|| clusters() == 3)).await;

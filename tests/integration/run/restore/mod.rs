@@ -10,7 +10,7 @@ mod validation;
 
 use std::time::Duration;
 
-use firebreak::object::Object;
+use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
 use crate::quick::guard::judge::spec::objects;

@@ -1,7 +1,7 @@
 //! A drill that could not run, would prove nothing or could harm its source is rejected on apply.
 
-use firebreak::fault::ReferencedObjects;
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos::ReferencedObjects;
 use firebreak::run::sanctioned::CompiledExperiment;
 use serde_json::{Value, json};
 
@@ -29,7 +29,8 @@ fn minimal_and_documented_drills_are_accepted() {
     let [whole, part] = <[&str; 2]>::try_from(blocks.collect::<Vec<_>>()).unwrap();
     let whole = objects(whole, "the page").remove(0);
     CompiledExperiment::compile(&whole, ReferencedObjects::NONE).unwrap();
-    let part = firebreak::yaml::read(part, firebreak::yaml::MAX_DOCUMENT_BYTES).remove(0);
+    let part =
+        firebreak::base::yaml::read(part, firebreak::base::yaml::MAX_DOCUMENT_BYTES).remove(0);
     assert_eq!(rejected(PLAIN, &part.unwrap().value), "");
 }
 

@@ -1,9 +1,9 @@
 //! Outcomes of runs whose controller is delayed or obstructed.
 
+use firebreak::api::experiment::sanctioned::PreRunBackup;
+use firebreak::api::experiment::status::{RunOutcome, RunPhase};
 use firebreak::run::advance;
 use firebreak::run::effect::RunEffect;
-use firebreak::run::spec::sanctioned::PreRunBackup;
-use firebreak::run::spec::status::{RunOutcome, RunPhase};
 
 use super::drive::{Crash, Event, apply_event, drive};
 use super::world::{Fault, World, seconds};

@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
+use firebreak::api::experiment::status::{CheckOutcome, RunPhase};
 use firebreak::run::advance;
 use firebreak::run::effect::RunEffect;
 use firebreak::run::evidence::Confirmation;
 use firebreak::run::observed::{TargetingError, TargetingErrorReason, WindowClosure};
 use firebreak::run::replication::{MemberProblem, ReplicationHealth};
-use firebreak::run::spec::status::{CheckOutcome, RunPhase};
 
 use crate::run::state_machine::world::{ToolBehavior, World, seconds};
 

@@ -4,11 +4,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use firebreak::api::experiment::sanctioned::PreRunBackup;
+use firebreak::api::experiment::status::RunPhase;
+use firebreak::cluster::telemetry::metrics::runs::{RunStatusChange, change_samples};
+use firebreak::cluster::telemetry::metrics::{
+    ExperimentLabels, Family, Metrics, Sample, zero_init,
+};
 use firebreak::run::advance;
-use firebreak::run::spec::sanctioned::PreRunBackup;
-use firebreak::run::spec::status::RunPhase;
-use firebreak::telemetry::metrics::runs::{RunStatusChange, change_samples};
-use firebreak::telemetry::metrics::{ExperimentLabels, Family, Metrics, Sample, zero_init};
 
 use super::drive::{Event, apply_event};
 use super::world::{Fault, World, seconds};

@@ -14,9 +14,9 @@ pub(crate) mod world;
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
+use firebreak::api::experiment::sanctioned::PreRunBackup;
+use firebreak::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use firebreak::run::advance;
-use firebreak::run::spec::sanctioned::PreRunBackup;
-use firebreak::run::spec::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 
 use drive::{Crash, Event, apply_event, drive};
 use world::{Fault, World, seconds};

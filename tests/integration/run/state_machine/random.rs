@@ -1,7 +1,7 @@
 //! Randomized tests in which any event can occur in any phase.
 
-use firebreak::run::spec::sanctioned::PreRunBackup;
-use firebreak::run::spec::status::RunPhase;
+use firebreak::api::experiment::sanctioned::PreRunBackup;
+use firebreak::api::experiment::status::RunPhase;
 
 use super::drive::{Crash, Event, apply_event, drive};
 use super::world::{Fault, ToolBehavior, World, seconds};

@@ -3,9 +3,18 @@
 
 use std::time::Duration;
 
-use firebreak::fault::{self, Experiment, ReferencedObjects};
-use firebreak::object::Object;
-use firebreak::policy::spec::values::{DurationString, Rfc3339Time};
+use firebreak::api::common::values::{DurationString, Rfc3339Time};
+use firebreak::api::experiment::native::NativeSpec;
+use firebreak::api::experiment::run::ExperimentRunSpec;
+use firebreak::api::experiment::sanctioned::{
+    BackupSpec, PreRunBackup, RecoverySpec, SanctionedExperimentSpec,
+};
+use firebreak::api::experiment::status::{
+    ChaosObject, CheckOutcome, ExperimentRunStatus, RunPhase, UndoAction, UndoStatus,
+};
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::{Experiment, ReferencedObjects};
 use firebreak::run::effect::RunEffect;
 use firebreak::run::evidence::Confirmation;
 use firebreak::run::observed::{
@@ -14,14 +23,6 @@ use firebreak::run::observed::{
 };
 use firebreak::run::plan::{InjectionEvidence, Plan};
 use firebreak::run::replication::ReplicationHealth;
-use firebreak::run::spec::native::NativeSpec;
-use firebreak::run::spec::run::ExperimentRunSpec;
-use firebreak::run::spec::sanctioned::{
-    BackupSpec, PreRunBackup, RecoverySpec, SanctionedExperimentSpec,
-};
-use firebreak::run::spec::status::{
-    ChaosObject, CheckOutcome, ExperimentRunStatus, RunPhase, UndoAction, UndoStatus,
-};
 use firebreak::run::state::Run;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
@@ -93,7 +94,7 @@ impl Fault {
 
     fn experiment(self) -> Experiment {
         let object = Object::new(self.chaos()).unwrap();
-        let read = fault::read(&object, ReferencedObjects::NONE);
+        let read = chaos::read(&object, ReferencedObjects::NONE);
         read.unwrap().unwrap()
     }
 

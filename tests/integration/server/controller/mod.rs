@@ -10,10 +10,10 @@ use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
-use firebreak::controller::ledger::run;
-use firebreak::k8s::Clock;
-use firebreak::k8s::ledger_store::KubeLedgerStore;
-use firebreak::telemetry::metrics::metrics;
+use firebreak::cluster::k8s::Clock;
+use firebreak::cluster::k8s::ledger_store::KubeLedgerStore;
+use firebreak::cluster::telemetry::metrics::metrics;
+use firebreak::server::controller::ledger::run;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};

@@ -3,7 +3,7 @@
 
 use std::time::Duration;
 
-use firebreak::run::spec::status::CheckOutcome;
+use firebreak::api::experiment::status::CheckOutcome;
 use mysql_async::prelude::Queryable as _;
 use serde_json::{Value, json};
 use tokio::net::TcpStream;

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::time::{Duration, Instant};
 
-use firebreak::tls::ca::{IssuedCert, Validity, generate_ca, issue_serving_cert};
+use firebreak::cluster::tls::ca::{IssuedCert, Validity, generate_ca, issue_serving_cert};
 use jiff::Timestamp;
 
 use crate::support::ports;

@@ -2,8 +2,8 @@
 
 use std::sync::{Arc, Mutex};
 
+use firebreak::api::experiment::status::CheckOutcome;
 use firebreak::run::observed::Member;
-use firebreak::run::spec::status::CheckOutcome;
 use futures::{SinkExt as _, StreamExt as _};
 use kube::{Client, Config};
 use serde_json::{Value, json};

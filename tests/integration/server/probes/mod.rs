@@ -12,12 +12,12 @@ use std::time::Duration;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use firebreak::probe::{FaultStage, Prober, RunProbes};
+use firebreak::api::experiment::probe::{BreakerSpec, ProbeSpec};
+use firebreak::api::experiment::sanctioned::SubjectSpec;
+use firebreak::api::experiment::status::CheckOutcome;
+use firebreak::cluster::telemetry::metrics::probes::ProbeTraffic;
 use firebreak::run::observed::{Member, ProbeResult};
-use firebreak::run::spec::probe::{BreakerSpec, ProbeSpec};
-use firebreak::run::spec::sanctioned::SubjectSpec;
-use firebreak::run::spec::status::CheckOutcome;
-use firebreak::telemetry::metrics::probes::ProbeTraffic;
+use firebreak::server::probes::{FaultStage, Prober, RunProbes};
 use jiff::Timestamp;
 use kube::Client;
 use serde_json::{Value, json};

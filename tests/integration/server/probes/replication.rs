@@ -4,10 +4,10 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use firebreak::probe::{Prober, RunDatabase};
+use firebreak::api::experiment::sanctioned::SanctionedExperimentSpec;
 use firebreak::run::observed::{Member, RunSubject};
 use firebreak::run::replication::{MemberProblem, ReplicationHealth};
-use firebreak::run::spec::sanctioned::SanctionedExperimentSpec;
+use firebreak::server::probes::{Prober, RunDatabase};
 use jiff::Timestamp;
 use mysql_async::prelude::Queryable as _;
 use serde_json::{Value, json};

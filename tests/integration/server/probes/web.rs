@@ -7,10 +7,10 @@ use std::time::Duration;
 use axum::Router;
 use axum::body::Bytes;
 use axum::http::{HeaderMap, StatusCode};
-use firebreak::probe::FaultStage;
-use firebreak::run::spec::status::CheckOutcome;
-use firebreak::tls::EphemeralCa;
-use firebreak::webhook::listener::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::api::experiment::status::CheckOutcome;
+use firebreak::cluster::tls::EphemeralCa;
+use firebreak::server::connections::{ConnectionLimits, Listener, ListenerPhase};
+use firebreak::server::probes::FaultStage;
 use serde_json::{Value, json};
 use tokio::sync::watch;
 

@@ -2,10 +2,10 @@
 //! neither a patch nor a warning.
 
 use firebreak::backup::{Defaults, InjectionContext, Schema, inject};
-use firebreak::manifests::backups::mutating_configuration;
-use firebreak::manifests::webhooks::MatchConditionSupport;
-use firebreak::object::Object;
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::server::manifests::backups::mutating_configuration;
+use firebreak::server::manifests::webhooks::MatchConditionSupport;
 use serde_json::{Value, json};
 
 use crate::quick::backup::spec::{World, object, operators, schema};

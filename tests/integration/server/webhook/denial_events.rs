@@ -1,12 +1,12 @@
 //! Events for denials: one per cause, however often it recurs.
 
-use firebreak::cli::examples;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::judge;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
-use firebreak::webhook::denials::Denials;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::cli::inputs::examples;
+use firebreak::guard::judge::judge;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::webhook::denials::Denials;
 use serde_json::{Value, json};
 use tokio::time::{Duration, sleep};
 

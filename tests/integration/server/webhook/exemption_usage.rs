@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
-use firebreak::webhook::exemption_usage::ExemptionUsage;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::webhook::exemption_usage::ExemptionUsage;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 

@@ -5,16 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use firebreak::fault::Accounts;
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::inventory::Inventory;
-use firebreak::judge::{RequestClass, classify_request};
-use firebreak::k8s::resources::{AdmissionClass, of_kind};
-use firebreak::manifests::entries::{DELETIONS, ENTRIES, WebhookEntry};
-use firebreak::object::Object;
-use firebreak::policy::rules::{CompiledExpression, RuleInputs};
-use firebreak::request::{Operation, Request, User};
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::base::yaml;
+use firebreak::chaos;
+use firebreak::chaos::Accounts;
+use firebreak::chaos::ReferencedObjects;
+use firebreak::cluster::k8s::resources::{AdmissionClass, of_kind};
+use firebreak::guard::judge::{RequestClass, classify_request};
+use firebreak::guard::policy::rules::{CompiledExpression, RuleInputs};
+use firebreak::model::inventory::Inventory;
+use firebreak::server::manifests::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -211,9 +212,9 @@ fn is_allowed_without_lookup(request: &Request) -> bool {
     match classify_request(request, Accounts::BUILT_IN) {
         RequestClass::Pass(_) => true,
         RequestClass::Injection(object) => {
-            none(fault::read(object, ReferencedObjects::NONE)) && is_foreign(object)
+            none(chaos::read(object, ReferencedObjects::NONE)) && is_foreign(object)
         }
-        RequestClass::Change { old, new } => none(fault::read_change(old, new)),
+        RequestClass::Change { old, new } => none(chaos::read_change(old, new)),
         RequestClass::Rule(_) | RequestClass::Removal(_) | RequestClass::Forged(_) => false,
     }
 }

@@ -7,14 +7,14 @@ use axum::body::Body;
 use axum::http::{Request, StatusCode};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use firebreak::fault::Accounts;
-use firebreak::inventory::{ClusterCache, Inventory};
-use firebreak::k8s::backup_cache::BackupCache;
-use firebreak::k8s::view::{View, ViewSource};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::webhook::backup::Injector;
-use firebreak::webhook::handlers::{
+use firebreak::base::object::Object;
+use firebreak::chaos::Accounts;
+use firebreak::cluster::k8s::backup::Injector;
+use firebreak::cluster::k8s::backup_cache::BackupCache;
+use firebreak::cluster::k8s::view::{View, ViewSource};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{ClusterCache, Inventory};
+use firebreak::server::webhook::handlers::{
     MutatingWebhook, ValidatingWebhook, mutate_router, validate_router,
 };
 use http_body_util::BodyExt as _;

@@ -5,17 +5,19 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use firebreak::controller::ledger::run;
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::k8s::ledger_store::{KubeLedgerStore, LedgerStore, StoreError, VersionedLedger};
-use firebreak::k8s::view::View;
-use firebreak::ledger::{Ledger, Reservation, State, TENTATIVE_TIMEOUT, pod_health, settle};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Operation, Request, User};
-use firebreak::telemetry::metrics::metrics;
-use firebreak::webhook::reservations::{JudgedRequest, Ledgers};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::cluster::k8s::ledger_store::{
+    KubeLedgerStore, LedgerStore, StoreError, VersionedLedger,
+};
+use firebreak::cluster::k8s::view::View;
+use firebreak::cluster::telemetry::metrics::metrics;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::ledger::{Ledger, Reservation, State, TENTATIVE_TIMEOUT, pod_health, settle};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin, find_live};
+use firebreak::server::controller::ledger::run;
+use firebreak::server::webhook::reservations::{JudgedRequest, Ledgers};
 use futures::future::BoxFuture;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use fastrand::Rng;
-use firebreak::yaml;
+use firebreak::base::yaml;
 use serde_json::{Map, Value, json};
 
 use crate::support::mangle::odd_values;

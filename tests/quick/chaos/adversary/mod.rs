@@ -11,11 +11,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::{Duration, Instant};
 
 use fastrand::Rng;
-use firebreak::cli::examples::now;
-use firebreak::inventory::{Inventory, Origin, PodId};
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::request::{Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::model::inventory::{Inventory, Origin, PodId};
 use serde_json::{Value, json};
 
 use crate::quick::guard::blast::worst_case::{cases, seeds};

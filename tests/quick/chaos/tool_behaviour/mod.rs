@@ -6,13 +6,13 @@ mod litmus;
 mod memory;
 mod unsupported;
 
-use firebreak::cli::examples;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::judge::{Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::{Enforcement, PolicySet, Violation};
-use firebreak::request::{Request, User};
+use firebreak::cli::inputs::examples;
+use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::{Enforcement, PolicySet, Violation};
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
 use crate::quick::guard::judge::spec::objects;

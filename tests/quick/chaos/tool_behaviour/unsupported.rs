@@ -1,9 +1,9 @@
 //! Chaos tools without a reader.
 
-use firebreak::cli::examples;
-use firebreak::judge::Decision;
-use firebreak::object::Object;
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::cli::inputs::examples;
+use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
 use super::{ALLOWED, Shop};

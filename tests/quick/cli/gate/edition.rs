@@ -1,6 +1,6 @@
 //! What `edition: 2027` means in a policy.
 
-use firebreak::judge::Decision;
+use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
 use super::{

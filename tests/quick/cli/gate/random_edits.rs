@@ -4,8 +4,8 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
 use fastrand::Rng;
-use firebreak::judge::Decision;
-use firebreak::k8s::view::View;
+use firebreak::cluster::k8s::view::View;
+use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
 use super::{Repository, World, kill, merged, named, object};
@@ -181,11 +181,11 @@ fn policies(specs: &[Value]) -> Vec<Value> {
 fn denials(world: &View, specs: &[Value], requests: &[Value]) -> Option<Vec<bool>> {
     let objects: Vec<_> = policies(specs)
         .into_iter()
-        .map(|policy| firebreak::object::Object::new(policy).unwrap())
+        .map(|policy| firebreak::base::object::Object::new(policy).unwrap())
         .collect();
     let view = View {
         inventory: world.inventory.clone(),
-        policies: firebreak::policy::PolicySet::compile(&objects).ok()?.into(),
+        policies: firebreak::guard::policy::PolicySet::compile(&objects).ok()?.into(),
     };
     Some(requests.iter().map(|request| judge(&view, request).decision == Decision::Deny).collect())
 }

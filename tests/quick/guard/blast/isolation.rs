@@ -4,10 +4,11 @@
 use std::collections::BTreeSet;
 
 use fastrand::Rng;
-use firebreak::blast::measure;
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::ReferencedObjects;
+use firebreak::guard::blast::measure;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 const MEMBERS: usize = 3;
@@ -293,7 +294,7 @@ fn network_policy_isolation_matches_brute_force() {
         let before: Vec<Policy> = (0..rng.usize(..3)).map(|_| Policy::random(&mut rng)).collect();
         let policy = Policy::random(&mut rng);
         let inventory = world(&before);
-        let read = fault::read(&policy.object("new"), ReferencedObjects::NONE).unwrap();
+        let read = chaos::read(&policy.object("new"), ReferencedObjects::NONE).unwrap();
         let found: BTreeSet<String> = read.map_or_else(BTreeSet::new, |experiment| {
             let blast = measure(&experiment, &inventory);
             let pods = blast.faults[0].candidates.iter();

@@ -1,6 +1,6 @@
 //! A confirmation is for one database, and can lapse.
 
-use firebreak::judge::{Decision, Verdict};
+use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
 use super::world::{CONFIRM, NOW, World, assert_denied};

@@ -1,6 +1,6 @@
 //! Requests that take a guard, or its records, away.
 
-use firebreak::judge::{Decision, Verdict};
+use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
 use super::world::{World, annotated, assert_denied, by, deletion, policy};

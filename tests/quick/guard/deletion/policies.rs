@@ -1,8 +1,8 @@
 //! What a policy requires of a request that destroys data: backups, confirmations and Exemptions.
 
-use firebreak::judge::Decision;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
+use firebreak::base::object::Object;
+use firebreak::guard::judge::Decision;
+use firebreak::guard::policy::PolicySet;
 use serde_json::{Value, json};
 
 use super::world::{

@@ -1,7 +1,7 @@
 //! Which requests destroy data, and which keep it.
 
-use firebreak::inventory::Inventory;
-use firebreak::k8s::view::View;
+use firebreak::cluster::k8s::view::View;
+use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
 
 use super::world::{
@@ -185,7 +185,7 @@ fn scale_to_zero_is_denied_if_it_deletes_the_claims() {
         .iter()
         .map(|own| (own.reason_name().to_owned(), own.enforcement))
         .collect();
-    assert_eq!(reasons, [("QuorumLost".to_owned(), firebreak::policy::Enforcement::Warn)]);
+    assert_eq!(reasons, [("QuorumLost".to_owned(), firebreak::guard::policy::Enforcement::Warn)]);
     assert_allowed(&scale(&world, json!({"replicas": 2})));
     assert_allowed(&scale(&plain("etcd", 3, &json!({})), json!({})));
     for spec in [json!({"replicas": 0}), json!({"ordinals": {"start": 3}})] {

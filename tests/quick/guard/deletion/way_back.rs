@@ -1,6 +1,6 @@
 //! What a verdict says of the way back, and the guard on the update that frees a kept volume.
 
-use firebreak::judge::Decision;
+use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
 use super::world::{CONFIRM, World, annotated, assert_allowed, assert_denied, by, merged, request};

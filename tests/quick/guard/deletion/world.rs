@@ -1,12 +1,12 @@
 //! Builds databases with their volumes, and judges requests as the webhook does.
 
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, Verdict};
-use firebreak::k8s::view::View;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::webhook::reservations::judge_with_reservations;
-use firebreak::webhook::review;
+use firebreak::base::object::Object;
+use firebreak::cluster::k8s::review;
+use firebreak::cluster::k8s::view::View;
+use firebreak::guard::judge::{Decision, Verdict};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::server::webhook::reservations::judge_with_reservations;
 use serde_json::{Value, json};
 
 pub(crate) const NOW: &str = "2026-11-21T10:00:00Z";
@@ -196,7 +196,8 @@ pub(crate) fn judge(view: &View, request: &Value) -> Verdict {
 /// Returns the `request` of an AdmissionReview by the user `engineer`.
 pub(crate) fn request(operation: &str, old: &Value, new: &Value) -> Value {
     let object = if new.is_null() { old } else { new };
-    let (group, version) = firebreak::object::group_version(object["apiVersion"].as_str().unwrap());
+    let (group, version) =
+        firebreak::base::object::group_version(object["apiVersion"].as_str().unwrap());
     json!({"uid": "1", "operation": operation, "kind": {"group": group, "version": version, "kind": object["kind"]},
         "namespace": object["metadata"]["namespace"], "userInfo": {"username": "engineer"}, "oldObject": old, "object": new})
 }

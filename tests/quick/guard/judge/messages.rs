@@ -1,11 +1,11 @@
 //! The text of denials: what it names, and what it leaves out.
 
-use firebreak::cli::examples;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::cli::inputs::examples;
+use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::facts::example_world;

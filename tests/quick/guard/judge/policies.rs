@@ -6,9 +6,9 @@
 use std::fs;
 use std::path::PathBuf;
 
-use firebreak::object::Object;
-use firebreak::policy::{Enforcement, PolicySet};
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::guard::policy::{Enforcement, PolicySet};
 
 use crate::quick::guard::judge::spec::objects;
 use crate::support::command::{CommandOutput, firebreak_command};

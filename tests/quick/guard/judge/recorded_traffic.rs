@@ -4,10 +4,10 @@
 use crate::support::source;
 use std::fs;
 
-use firebreak::fault::Accounts;
-use firebreak::judge::{RequestClass, classify_request};
-use firebreak::request::{Operation, Request};
-use firebreak::webhook::review;
+use firebreak::base::request::{Operation, Request};
+use firebreak::chaos::Accounts;
+use firebreak::cluster::k8s::review;
+use firebreak::guard::judge::{RequestClass, classify_request};
 
 /// Returns every recorded request, with its file name.
 pub(crate) fn recorded() -> Vec<(String, Request)> {

@@ -1,10 +1,10 @@
 //! `database.backup.maxRestoreTestAge`: which RestoreTests count for which database.
 
-use firebreak::inventory::{ClusterCache, trim_for_recording};
-use firebreak::judge::{Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Reason};
-use firebreak::request::{Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::{PolicySet, Reason};
+use firebreak::model::inventory::{ClusterCache, trim_for_recording};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::facts::watched_cluster;

@@ -16,10 +16,10 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::object::Object;
-use firebreak::request::{Operation, Request, User};
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::base::yaml;
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
 
 use crate::support::render::{render, render_verdict};

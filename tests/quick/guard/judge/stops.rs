@@ -1,11 +1,11 @@
 //! Verdicts during an EmergencyStop, and next to chaos that has finished or is paused.
 
-use firebreak::fault::Recognition;
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::{Enforcement, PolicySet};
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::chaos::Recognition;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::{Enforcement, PolicySet};
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
 const MESH: &str = "chaos-mesh.org/v1alpha1";

@@ -1,6 +1,6 @@
 //! What policies make of a surprise, and the ways past a denial.
 
-use firebreak::judge::Decision;
+use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
 use super::{assert_silent, assert_warned, deployment, image, scale, stateful_set};
@@ -8,7 +8,7 @@ use crate::quick::guard::deletion::world::{World, annotated, assert_denied};
 
 const CONFIRM_UPDATE: &str = "firebreak.dev/confirm-update";
 
-fn shrink(world: &World) -> firebreak::judge::Verdict {
+fn shrink(world: &World) -> firebreak::guard::judge::Verdict {
     world.judge(&scale(&world.get("StatefulSet", "db"), 3, 1))
 }
 

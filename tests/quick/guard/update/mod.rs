@@ -7,7 +7,7 @@ mod same_world;
 mod support;
 mod workloads;
 
-use firebreak::judge::{Decision, Verdict};
+use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
 use super::deletion::world::{World, merged, object, owned_by, policy, request};
@@ -84,7 +84,8 @@ fn scale(object: &Value, from: u64, to: u64) -> Value {
         let metadata = json!({"name": object["metadata"]["name"], "namespace": object["metadata"]["namespace"]});
         json!({"apiVersion": "autoscaling/v1", "kind": "Scale", "metadata": metadata, "spec": spec})
     };
-    let (group, version) = firebreak::object::group_version(object["apiVersion"].as_str().unwrap());
+    let (group, version) =
+        firebreak::base::object::group_version(object["apiVersion"].as_str().unwrap());
     let resource = format!("{}s", object["kind"].as_str().unwrap().to_lowercase());
     let fields = json!({"subResource": "scale", "resource": {"group": group, "version": version, "resource": resource}});
     merged(request("UPDATE", &scale(from), &scale(to)), &fields)

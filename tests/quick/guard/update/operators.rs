@@ -35,7 +35,7 @@ fn cnpg() -> World {
         .and(object(CNPG, "ScheduledBackup", "nightly", &json!({"spec": spec})))
 }
 
-fn update(spec: &Value) -> firebreak::judge::Verdict {
+fn update(spec: &Value) -> firebreak::guard::judge::Verdict {
     cnpg().update("Cluster", "orders", &json!({"spec": spec}))
 }
 

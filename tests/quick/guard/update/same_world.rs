@@ -3,11 +3,11 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
 use fastrand::Rng;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, Verdict};
-use firebreak::k8s::view::View;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
+use firebreak::base::object::Object;
+use firebreak::cluster::k8s::view::View;
+use firebreak::guard::judge::{Decision, Verdict};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 use super::{assert_silent, down, edition, image, scale, stateful_set};
@@ -34,7 +34,8 @@ const COMMIT_EVERY: u64 = 16;
 
 pub(super) fn example(name: &str) -> Value {
     let text = source(&format!("examples/databases/{name}.yaml")).text;
-    let document = firebreak::yaml::read(&text, usize::MAX).into_iter().next().unwrap().unwrap();
+    let document =
+        firebreak::base::yaml::read(&text, usize::MAX).into_iter().next().unwrap().unwrap();
     merged(document.value, &json!({"metadata": {"namespace": "shop"}}))
 }
 

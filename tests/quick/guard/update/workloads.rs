@@ -8,7 +8,7 @@ use super::{
 };
 use crate::quick::guard::deletion::world::{World, assert_denied, by, merged, object};
 
-fn resize(world: &World, replicas: u64) -> firebreak::judge::Verdict {
+fn resize(world: &World, replicas: u64) -> firebreak::guard::judge::Verdict {
     world.update("StatefulSet", "db", &json!({"spec": {"replicas": replicas}}))
 }
 

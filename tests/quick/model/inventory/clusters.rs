@@ -1,11 +1,11 @@
 //! Inventories of entire clusters, built from recordings or from manifests.
 
+use firebreak::base::object::Object;
+use firebreak::chaos::{Mode, NodeQuery, NodeTarget};
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::fault::{Mode, NodeQuery, NodeTarget};
-use firebreak::inventory::{
+use firebreak::model::inventory::{
     Database, Group, Inventory, LastBackup, Origin, PodId, Quorum, SelectionTime, Writer,
 };
-use firebreak::object::Object;
 use serde_json::{Value, json};
 
 /// Parses the items of a `List`.

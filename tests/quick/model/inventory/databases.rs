@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use firebreak::inventory::{Database, Inventory, LastBackup, Quorum, Writer};
+use firebreak::model::inventory::{Database, Inventory, LastBackup, Quorum, Writer};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::clusters::{

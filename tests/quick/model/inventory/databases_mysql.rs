@@ -1,8 +1,8 @@
 //! Inventories inferred from the custom resources of the MySQL and MariaDB operators, including
 //! malformed ones.
 
-use firebreak::inventory::{Database, Inventory, Origin, Quorum, Writer};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::{Database, Inventory, Origin, Quorum, Writer};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::clusters::{
@@ -22,7 +22,8 @@ fn mariadb(spec: &Value) -> Value {
 /// Lists every database and workload with its number of members.
 fn sizes(inventory: &Inventory) -> Vec<String> {
     let groups = inventory.groups();
-    let size = |group: &firebreak::inventory::Group| format!("{group}: {}", group.members.len());
+    let size =
+        |group: &firebreak::model::inventory::Group| format!("{group}: {}", group.members.len());
     groups.map(|(_, group)| size(group)).collect()
 }
 

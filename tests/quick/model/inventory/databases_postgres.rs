@@ -1,7 +1,7 @@
 //! Inventories inferred from the custom resources of the PostgreSQL operators, including malformed
 //! ones.
 
-use firebreak::inventory::{Inventory, Writer};
+use firebreak::model::inventory::{Inventory, Writer};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::clusters::{

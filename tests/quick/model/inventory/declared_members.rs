@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Violation};
-use firebreak::request::{Request, User};
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::base::yaml;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::{PolicySet, Violation};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde::Deserialize;
 use serde_json::{Value, json};
 

@@ -4,20 +4,20 @@
 use std::fs;
 
 use fastrand::Rng;
-use firebreak::cli::examples;
+use firebreak::api::policy::GROUP;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request};
+use firebreak::cli::commands::snapshot::to_yaml;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::cli::snapshot::to_yaml;
-use firebreak::inventory::{
+use firebreak::cluster::k8s::review;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{
     ClusterCache, Inventory, Origin, families, find_live, trim_for_recording, watched_group_kinds,
     watched_kinds,
 };
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::policy::spec::GROUP;
-use firebreak::request::{Operation, Request};
-use firebreak::webhook::review;
 use serde_json::{Value, json};
 
 use crate::support::upstream;
@@ -407,10 +407,10 @@ fn strictness(verdict: &Verdict) -> u8 {
 /// Returns a Chaos Mesh object as it is stored some time after it was applied, with its fault
 /// injected.
 fn injected(chaos: &Object, inventory: &Inventory) -> Object {
-    let experiment = firebreak::fault::read(chaos, inventory.referenced_objects());
+    let experiment = firebreak::chaos::read(chaos, inventory.referenced_objects());
     let experiment = experiment.unwrap().unwrap();
-    let blast = firebreak::blast::measure(&experiment, inventory);
-    let record = |id: &firebreak::inventory::PodId| {
+    let blast = firebreak::guard::blast::measure(&experiment, inventory);
+    let record = |id: &firebreak::model::inventory::PodId| {
         let pod = inventory.pod(*id);
         json!({"id": format!("{}/{}", pod.namespace, pod.name), "phase": "Injected"})
     };
@@ -487,7 +487,7 @@ fn every_kind_that_is_read_is_watched() {
     for family in families() {
         assert!(is_watched(family.group, family.kind), "{family:?}");
     }
-    for (group, kind) in firebreak::fault::live_kinds() {
+    for (group, kind) in firebreak::chaos::live_kinds() {
         assert!(is_watched(group, kind), "{kind} in group {group} is not watched");
     }
     for kind in ["BlastRadiusPolicy", "Exemption"] {
@@ -517,8 +517,8 @@ fn dropped_annotation_matches_any_selector_value() {
     let inventory = recorded(&objects);
     let hit = |annotation: &str| {
         let chaos = chaos(annotation);
-        let read = firebreak::fault::read(&chaos, inventory.referenced_objects());
-        firebreak::blast::measure(&read.unwrap().unwrap(), &inventory).pods
+        let read = firebreak::chaos::read(&chaos, inventory.referenced_objects());
+        firebreak::guard::blast::measure(&read.unwrap().unwrap(), &inventory).pods
     };
     assert_eq!(hit("example.com/none"), 0);
     assert!(hit("kubectl.kubernetes.io/last-applied-configuration") > 5);
@@ -539,7 +539,7 @@ fn pods_of_a_group_or_pdb_are_in_its_namespace_in_upstream_worlds() {
 
 fn check_pod_namespaces(worlds: &[Vec<Object>]) {
     for inventory in worlds.iter().map(|objects| recorded(objects)) {
-        let all_in = |namespace: &str, pods: &[firebreak::inventory::PodId]| {
+        let all_in = |namespace: &str, pods: &[firebreak::model::inventory::PodId]| {
             pods.iter().all(|pod| inventory.pod(*pod).namespace == namespace)
         };
         for (_, group) in inventory.groups() {

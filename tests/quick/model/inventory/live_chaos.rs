@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use firebreak::blast::measure;
-use firebreak::cli::examples::now;
-use firebreak::fault::{self, FaultTarget, Namespaces, ReferencedObjects};
-use firebreak::inventory::{Inventory, LiveChaos, Origin, find_live};
-use firebreak::judge::judge;
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::chaos;
+use firebreak::chaos::{FaultTarget, Namespaces, ReferencedObjects};
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::blast::measure;
+use firebreak::guard::judge::judge;
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, LiveChaos, Origin, find_live};
 use serde_json::{Value, json};
 
 fn object(value: Value) -> Object {
@@ -122,7 +123,7 @@ fn unreadable_live_object_makes_the_blast_radius_unknown() {
     assert_eq!(live.unread.len(), 1);
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded).with_live(live);
     let experiment =
-        fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
+        chaos::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
     let unknown = measure(&experiment, &inventory).unknown;
     assert!(unknown[0].what.contains("db/broken"), "{unknown:?}");
 }
@@ -136,7 +137,7 @@ fn ready_pod_under_pod_failure_is_unhealthy() {
     let healthy = inventory.pods().filter(|(_, pod)| pod.healthy).count();
     assert_eq!(healthy, 2);
     let experiment =
-        fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
+        chaos::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
     let impact = &measure(&experiment, &inventory).impacts[0];
     assert_eq!(
         (impact.healthy, impact.remaining),
@@ -170,7 +171,7 @@ fn stopped_machine_hits_its_pods_although_no_record_names_them() {
     let live = find_live(&[stop], &inventory);
     let inventory = inventory.with_live(live);
     let experiment =
-        fault::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
+        chaos::read(&chaos("pod-kill", &Value::Null), ReferencedObjects::NONE).unwrap().unwrap();
     let impact = &measure(&experiment, &inventory).impacts[0];
     assert_eq!((impact.healthy, impact.remaining), (3, 1));
 }

@@ -1,14 +1,14 @@
 //! Workloads that are not declared as chaos but disrupt database members. They count as live chaos
 //! while they run.
 
-use firebreak::blast::reaches;
-use firebreak::cli::examples::now;
-use firebreak::inventory::{ClusterCache, Inventory, Origin, find_live, may_inject};
-use firebreak::judge::{Decision, applied_policies, judge};
-use firebreak::ledger::{build_reservation, ledgers_for_verdict};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Violation};
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::blast::reaches;
+use firebreak::guard::judge::{Decision, applied_policies, judge};
+use firebreak::guard::ledger::{build_reservation, ledgers_for_verdict};
+use firebreak::guard::policy::{PolicySet, Violation};
+use firebreak::model::inventory::{ClusterCache, Inventory, Origin, find_live, may_inject};
 use serde_json::{Value, json};
 
 fn object(value: Value) -> Object {

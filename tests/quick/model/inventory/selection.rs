@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use firebreak::fault::{
+use firebreak::base::object::Object;
+use firebreak::base::selector::{LabelSelector, Requirement};
+use firebreak::chaos::{
     Listing, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField, PodQuery,
     Selection,
 };
-use firebreak::inventory::{Inventory, Origin, SelectionTime};
-use firebreak::object::Object;
-use firebreak::selector::{LabelSelector, Requirement};
+use firebreak::model::inventory::{Inventory, Origin, SelectionTime};
 
 fn pod(namespace: &str, name: &str, rest: &Value) -> Value {
     let mut pod = json!({

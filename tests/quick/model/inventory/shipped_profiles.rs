@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::sync::LazyLock;
 
-use firebreak::inventory::{Inventory, trim_for_recording};
-use firebreak::judge::{Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::pseudonymize::Pseudonymizer;
-use firebreak::request::{Request, User};
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::pseudonymize::Pseudonymizer;
+use firebreak::base::request::{Request, User};
+use firebreak::base::yaml;
+use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, trim_for_recording};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -193,7 +193,8 @@ fn verdict(world: &Inventory, pods: &str) -> String {
         return "allowed".to_owned();
     }
     let relevant = violations.iter().filter(|it| it.policy != "default");
-    let reasons: BTreeSet<&str> = relevant.map(firebreak::policy::Violation::reason_name).collect();
+    let reasons: BTreeSet<&str> =
+        relevant.map(firebreak::guard::policy::Violation::reason_name).collect();
     Vec::from_iter(reasons).join(" ")
 }
 

@@ -1,13 +1,13 @@
 //! Kinds that the API server serves but firebreak cannot list. Unknown state is treated as the
 //! worst case.
 
-use firebreak::cli::examples;
-use firebreak::fault;
-use firebreak::inventory::{ClusterCache, Inventory, LastBackup, watched_kinds};
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::{PolicySet, Reason};
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::chaos;
+use firebreak::cli::inputs::examples;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::{PolicySet, Reason};
+use firebreak::model::inventory::{ClusterCache, Inventory, LastBackup, watched_kinds};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::facts::{example_world, policies, watched_cluster};
@@ -184,7 +184,7 @@ fn unlistable_rbac_means_any_permission_is_assumed() {
     }))
     .unwrap();
     let read = |inventory: &Inventory| {
-        let read = fault::read(&job, inventory.referenced_objects()).unwrap();
+        let read = chaos::read(&job, inventory.referenced_objects()).unwrap();
         read.map_or(0, |it| it.faults.len())
     };
     let known = read(&cluster.inventory());

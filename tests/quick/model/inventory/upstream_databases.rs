@@ -3,9 +3,9 @@
 
 use std::path::{Path, PathBuf};
 
-use firebreak::inventory::{Group, Inventory, Origin};
-use firebreak::object::Object;
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::model::inventory::{Group, Inventory, Origin};
 
 use crate::support::upstream;
 

@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use firebreak::inventory::families;
-use firebreak::object::Object;
-use firebreak::yaml;
+use firebreak::base::object::Object;
+use firebreak::base::yaml;
+use firebreak::model::inventory::families;
 use serde_json::{Value, json};
 
 use crate::quick::guard::judge::spec::{OFF_SCHEMA_WORLD, files, objects, sections};

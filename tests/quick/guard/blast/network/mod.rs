@@ -7,14 +7,14 @@ mod stalls;
 
 use std::collections::BTreeSet;
 
-use firebreak::cli::examples::now;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::inventory::{Inventory, Origin, find_live};
-use firebreak::judge::{Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
+use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
 use crate::quick::model::inventory::clusters::to_objects;

@@ -4,8 +4,8 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
 use fastrand::Rng;
-use firebreak::judge::Decision;
-use firebreak::policy::PolicySet;
+use firebreak::guard::judge::Decision;
+use firebreak::guard::policy::PolicySet;
 use serde_json::{Value, json};
 
 use super::drill::{Drill, Harm, Syntax, TOOLS};

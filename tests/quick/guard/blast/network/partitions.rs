@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::blast::Impact;
-use firebreak::cli::examples::now;
-use firebreak::fault::Recognition;
-use firebreak::inventory::Inventory;
-use firebreak::judge::{Decision, Verdict, judge};
-use firebreak::object::Object;
-use firebreak::policy::Reason;
-use firebreak::request::{Operation, Request, User};
+use firebreak::base::object::Object;
+use firebreak::base::request::{Operation, Request, User};
+use firebreak::chaos::Recognition;
+use firebreak::cli::inputs::examples::now;
+use firebreak::guard::blast::Impact;
+use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::Reason;
+use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
 
 use super::drill::{Drill, Harm, Syntax, TOOLS};

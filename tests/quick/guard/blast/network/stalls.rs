@@ -1,6 +1,6 @@
 //! Verdicts on faults that make commits wait for a silent member.
 
-use firebreak::judge::{Decision, Verdict};
+use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
 use super::drill::{Drill, Harm, Syntax, TOOLS};
@@ -16,7 +16,7 @@ fn stalls(verdict: &Verdict) -> bool {
 /// Returns the reasons for which the default policies deny an object.
 fn denial(object: Value, world: Vec<Value>) -> String {
     let verdict = verdict(object, &inventory(world), &default_policies());
-    let reasons = verdict.violations.iter().map(firebreak::policy::Violation::reason_name);
+    let reasons = verdict.violations.iter().map(firebreak::guard::policy::Violation::reason_name);
     reasons.collect::<Vec<_>>().join(" ")
 }
 

@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use fastrand::Rng;
-use firebreak::fault::Experiment;
-use firebreak::inventory::{ActiveExperiment, Inventory};
+use firebreak::chaos::Experiment;
+use firebreak::model::inventory::{ActiveExperiment, Inventory};
 
 use super::faults;
 use super::world::World;

@@ -3,9 +3,9 @@
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 
-use firebreak::blast::{BlastRadius, BudgetImpact, Impact};
-use firebreak::fault::{Effect, Experiment, Fault, FaultTarget, Lifetime, Target};
-use firebreak::inventory::{Database, Inventory, PodId, Quorum, Writer};
+use firebreak::chaos::{Effect, Experiment, Fault, FaultTarget, Lifetime, Target};
+use firebreak::guard::blast::{BlastRadius, BudgetImpact, Impact};
+use firebreak::model::inventory::{Database, Inventory, PodId, Quorum, Writer};
 
 use super::links::LinkModel;
 use super::oracle::{

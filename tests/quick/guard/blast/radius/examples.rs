@@ -3,14 +3,14 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use firebreak::blast::{BlastRadius, Impact, measure};
-use firebreak::fault::{
+use firebreak::base::object::Object;
+use firebreak::chaos::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, PodQuery, ReferencedObjects, Selection, SetGrouping, Target,
     Tool, read,
 };
-use firebreak::inventory::{ActiveExperiment, Inventory, Origin, Quorum};
-use firebreak::object::Object;
+use firebreak::guard::blast::{BlastRadius, Impact, measure};
+use firebreak::model::inventory::{ActiveExperiment, Inventory, Origin, Quorum};
 use serde_json::{Value, json};
 
 /// Returns a PostgreSQL cluster with primary `pg-0` and standbys `pg-1` and `pg-2`, each on its own

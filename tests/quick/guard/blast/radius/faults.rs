@@ -3,13 +3,13 @@
 use std::time::Duration;
 
 use fastrand::Rng;
-use firebreak::fault::{
+use firebreak::base::object::Object;
+use firebreak::base::selector::{LabelSelector, Requirement};
+use firebreak::chaos::{
     Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Listing, Mode, Namespaces,
     NodeQuery, NodeTarget, Overlap, Phases, PodQuery, ReferencedObjects, Selection, SetGrouping,
     Target, Tool, read,
 };
-use firebreak::object::Object;
-use firebreak::selector::{LabelSelector, Requirement};
 use serde_json::{Value, json};
 
 use super::world::{NAMES, NAMESPACES, NODES};

@@ -6,16 +6,16 @@ use std::fs;
 use std::sync::LazyLock;
 
 use fastrand::Rng;
-use firebreak::blast::measure;
-use firebreak::cli::examples::now;
+use firebreak::base::object::Object;
+use firebreak::base::request::{Request, User};
+use firebreak::base::yaml;
+use firebreak::chaos::{Experiment, FaultTarget, read};
+use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::fault::{Experiment, FaultTarget, read};
-use firebreak::inventory::Inventory;
-use firebreak::judge::{Decision, judge};
-use firebreak::object::Object;
-use firebreak::policy::PolicySet;
-use firebreak::request::{Request, User};
-use firebreak::yaml;
+use firebreak::guard::blast::measure;
+use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::PolicySet;
+use firebreak::model::inventory::Inventory;
 use serde_json::{Map, Value, json};
 
 use super::case::{Case, Scenario};

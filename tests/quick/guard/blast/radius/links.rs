@@ -4,8 +4,8 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::blast::{BlastRadius, Impact};
-use firebreak::inventory::{Inventory, Writer};
+use firebreak::guard::blast::{BlastRadius, Impact};
+use firebreak::model::inventory::{Inventory, Writer};
 
 use super::compare::{CheckResult, check_at_least};
 use super::oracle::{Draw, MAX_PODS, Pods, set};

@@ -15,9 +15,9 @@ mod victims;
 mod world;
 
 use fastrand::Rng;
-use firebreak::blast::{BlastRadius, measure};
-use firebreak::fault::{Effect, Experiment, Fault, FaultTarget, Mode, Overlap};
-use firebreak::inventory::Inventory;
+use firebreak::chaos::{Effect, Experiment, Fault, FaultTarget, Mode, Overlap};
+use firebreak::guard::blast::{BlastRadius, measure};
+use firebreak::model::inventory::Inventory;
 
 use case::{Case, Scenario};
 use compare::BruteForce;

@@ -3,11 +3,11 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::{
+use firebreak::chaos::{
     Action, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Overlap, SetGrouping,
     Spillover, Target, Tool,
 };
-use firebreak::inventory::{ActiveExperiment, Inventory, PodId, SelectionTime};
+use firebreak::model::inventory::{ActiveExperiment, Inventory, PodId, SelectionTime};
 
 use super::links::Network;
 use super::victims::{Choice, DrawVictims, pods_on, spread_to_nodes};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::fault::Spillover;
-use firebreak::inventory::{Inventory, NodeId};
+use firebreak::chaos::Spillover;
+use firebreak::model::inventory::{Inventory, NodeId};
 
 use super::oracle::{MAX_PODS, Pods};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use fastrand::Rng;
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Map, Value, json};
 
 use super::oracle::MAX_PODS;

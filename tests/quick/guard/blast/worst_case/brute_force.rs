@@ -1,6 +1,6 @@
 //! Enumerates every draw and every joint draw of a small problem.
 
-use firebreak::blast::worst_case::{Choice, Victims};
+use firebreak::guard::blast::worst_case::{Choice, Victims};
 
 use super::case::{Case, PODS, Pods, members, set};
 

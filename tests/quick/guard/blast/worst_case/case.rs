@@ -3,7 +3,7 @@
 use std::ops::RangeInclusive;
 
 use fastrand::Rng;
-use firebreak::blast::worst_case::{Choice, Draw, Victims};
+use firebreak::guard::blast::worst_case::{Choice, Draw, Victims};
 
 /// Number of pods, which are numbered from 0.
 pub(super) const PODS: u32 = 6;

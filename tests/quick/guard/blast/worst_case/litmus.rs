@@ -6,10 +6,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use fastrand::Rng;
-use firebreak::blast::measure;
-use firebreak::fault::{self, ReferencedObjects};
-use firebreak::inventory::{Inventory, Origin};
-use firebreak::object::Object;
+use firebreak::base::object::Object;
+use firebreak::chaos;
+use firebreak::chaos::ReferencedObjects;
+use firebreak::guard::blast::measure;
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 /// A pod of a small cluster.
@@ -245,7 +246,7 @@ fn compare(rng: &mut Rng) -> Result<bool, String> {
     let with_context = |message: String| format!("{message}\n{engine:#?}\n{pods:#?}");
     let list = candidates(&engine, &pods);
     let inventory = inventory(&pods);
-    let experiment = match fault::read(&engine.object(), ReferencedObjects::NONE) {
+    let experiment = match chaos::read(&engine.object(), ReferencedObjects::NONE) {
         Ok(experiment) => {
             experiment.ok_or_else(|| with_context("not a chaos object".to_owned()))?
         }

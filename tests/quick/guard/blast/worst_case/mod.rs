@@ -11,7 +11,7 @@ mod litmus;
 use std::ops::RangeInclusive;
 
 use fastrand::Rng;
-use firebreak::blast::worst_case::{
+use firebreak::guard::blast::worst_case::{
     Choice, Draw, Loss, Problem, Victims, max_classes_hit, max_pods_hit,
 };
 
