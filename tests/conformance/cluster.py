@@ -10,7 +10,7 @@ from pathlib import Path
 
 from conformance.audit import AuditLog
 from harness import images, programs
-from harness.firebreak import Firebreak
+from harness.firebreak import MAY_RUN, Firebreak
 from harness.node import Node, Object
 from harness.system import Argument, attempt, run, until
 
@@ -33,9 +33,6 @@ CONTROLLERS = {
     MARIADB: "mariadb-operator",
     ETCD: "etcd-operator-controller-manager",
 }
-# Permission to inject faults includes some of what stopping needs, and so could hide that the latter is missing.
-# Only the scenarios that start a run grant it, in their own namespace.
-CHART_SETTINGS = ["runs.enabled=true", "runs.namespaces={firebreak}"]
 ON_CALL = "on-call"
 
 
@@ -57,6 +54,12 @@ class Cluster:
     def firebreak(self, *arguments: str, stdin: str = "", kubeconfig: str = "") -> subprocess.CompletedProcess[str]:
         credentials = [f"KUBECONFIG={kubeconfig}"] if kubeconfig else []
         return attempt(*self.enter, *credentials, programs.current(), *arguments, stdin=stdin)
+
+    def label_for_runs(self, namespace: str) -> None:
+        self.kubectl("label", "--overwrite", "namespace", namespace, "firebreak.dev/runs=enabled")
+
+    def wait_until_runs_are_enabled(self, namespace: str) -> None:
+        until(f"runs to be enabled in {namespace}", lambda: self.kubectl(*MAY_RUN, f"--namespace={namespace}"))
 
     def wait_until_data_is_guarded(self) -> None:
         """Waits until `doctor` says so, with or without a database."""
@@ -101,7 +104,7 @@ class Cluster:
     def fully_guarded(self, *settings: str, edition: bool = False) -> Iterator[None]:
         """Enforces the draft policies. The group `ON_CALL` gets the role of on-call."""
         assert self.installation, "only the real node may be disturbed"
-        self.installation.configure(*CHART_SETTINGS, f"rbac.onCallGroups={{{ON_CALL}}}", *settings)
+        self.installation.configure(f"rbac.onCallGroups={{{ON_CALL}}}", *settings)
         options = ["--context", "--edition=2027"] if edition else ["--context"]
         draft = self.firebreak("init", "policy", *options).stdout.replace("enforcement: Audit", "enforcement: Deny")
         until("the policies to be admitted", lambda: self.kubectl("apply", "--filename=-", stdin=draft))
@@ -112,7 +115,7 @@ class Cluster:
             yield
         finally:
             self.kubectl("delete", "--filename=-", stdin=draft)
-            self.installation.configure(*CHART_SETTINGS)
+            self.installation.configure()
 
 
 def of_kubeconfig(kubeconfig: Path, audit_log: Path) -> Cluster:
@@ -127,7 +130,7 @@ def of_node(node: Node, tools: Path, only: set[str] | None) -> Cluster:
         if (tools / tool).is_dir() and (only is None or tool in only):
             install(node, tools / tool)
     installation = Firebreak(node)
-    installation.configure(*CHART_SETTINGS)
+    installation.configure()
     return Cluster(node.enter, AuditLog(node.state / "logs/audit.log"), installation)
 
 

@@ -217,8 +217,10 @@ class Sandbox:
 
     def start_run(self, spec: Object, name: str = "drill") -> str:
         """Applies a SanctionedExperiment, with short waits around its fault, and starts a run. Returns its name."""
-        self.bind("firebreak-injections", "firebreak", "firebreak")
-        self.apply(*documents(REPOSITORY / "manifests/probes.yaml"))
+        # Permission to inject faults includes some of what stopping needs, and so could hide that the latter is
+        # missing. That is why only the scenarios that start a run have the label.
+        self.cluster.label_for_runs(self.namespace)
+        self.cluster.wait_until_runs_are_enabled(self.namespace)
         if spec.get("safety", {}).get("probes"):
             self._add_reconnecting_client()
         target = "database" if self.workload.kind == "StatefulSet" else "workload"

@@ -12,7 +12,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, CONTROLLERS, Cluster
+from conformance.cluster import CLOUDNATIVE_PG, CONTROLLERS, Cluster
 from conformance.conftest import path_from
 from harness import registry, shop
 from harness.node import Node
@@ -88,7 +88,7 @@ def reader(
     node.kubectl("delete", "--ignore-not-found", "namespace", "orders")
     node.kubectl("delete", "--ignore-not-found", "--filename=-", stdin=volumes)
     shop.create(node)
-    cluster.installation.configure(*CHART_SETTINGS)
+    cluster.installation.configure()
     shutil.rmtree(reader.clone)
 
 

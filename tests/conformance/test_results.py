@@ -5,7 +5,7 @@ from contextlib import ExitStack, contextmanager
 
 import pytest
 
-from conformance.cluster import CHAOS_MESH, CHART_SETTINGS, CLOUDNATIVE_PG, CONTROLLERS, Cluster
+from conformance.cluster import CHAOS_MESH, CLOUDNATIVE_PG, CONTROLLERS, Cluster
 from conformance.estate import CLUSTERS, NAMESPACE, QUICK, Estate
 from conformance.sandbox import LABEL, documents
 from conformance.scenario import default_policies
@@ -28,10 +28,10 @@ def estate(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Estate]
     estate = Estate(cluster, request.getfixturevalue("node"))
     try:
         estate.create()
-        cluster.installation.configure(*CHART_SETTINGS, f"runs.enabledIn={{{NAMESPACE}}}")
+        cluster.label_for_runs(NAMESPACE)
+        cluster.wait_until_runs_are_enabled(NAMESPACE)
         yield estate
     finally:
-        cluster.installation.configure(*CHART_SETTINGS)
         estate.delete()
 
 

@@ -36,5 +36,4 @@ def reader(node: Node, uninstalled: Firebreak, tmp_path_factory: pytest.TempPath
     if node.kubectl("get", "crd", "experimentruns.firebreak.dev", "--ignore-not-found"):
         node.kubectl("delete", "sanctionedexperiments,experimentruns", "--all", "--namespace=shop")
     uninstalled.uninstall()
-    node.kubectl("label", "namespace", "shop", "firebreak.dev/runs-")
     shutil.rmtree(home)

@@ -68,12 +68,12 @@ app.kubernetes.io/part-of: firebreak
 {{- end -}}
 {{/* Without match conditions, these would also hold up the garbage collector. */}}
 {{- if and .matchConditions (has .name (list "delete.data.firebreak.dev" "update.data.firebreak.dev" "update.volume.firebreak.dev" "create.restore.firebreak.dev")) -}}
-{{- $_ := set . "failurePolicy" ($values.webhooks.dataFailurePolicy | default "Ignore") -}}
+{{- $_ := set . "failurePolicy" $values.webhooks.dataFailurePolicy -}}
 {{- end -}}
 {{- if or (hasSuffix ".resource.firebreak.dev" .name) (hasPrefix "sign." .name) -}}
 {{/* Without match conditions, the mutating webhook gets every write of a claim, which must never fail closed. */}}
 {{- if or (and .matchConditions (hasPrefix "confirm." .name)) (hasPrefix "delete." .name) -}}
-{{- $_ := set . "failurePolicy" ($values.webhooks.dataFailurePolicy | default "Ignore") -}}
+{{- $_ := set . "failurePolicy" $values.webhooks.dataFailurePolicy -}}
 {{- end -}}
 {{/* The custom resources that the user's own profiles read. */}}
 {{- $rules := .rules -}}
@@ -113,53 +113,16 @@ app.kubernetes.io/part-of: firebreak
 {{ toYaml $configuration }}
 {{- end }}
 
-{{/* Binds a role to firebreak's ServiceAccount: in .namespace, or cluster-wide if that is empty. */}}
-{{- define "firebreak.binding" -}}
-apiVersion: rbac.authorization.k8s.io/v1
-kind: {{ if .namespace }}RoleBinding{{ else }}ClusterRoleBinding{{ end }}
-metadata:
-  name: {{ .name }}
-  {{- with .namespace }}
-  namespace: {{ quote . }}
-  {{- end }}
-  labels:
-    {{- include "firebreak.labels" . | nindent 4 }}
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: {{ .kind }}
-  name: {{ .role }}
-subjects:
-  - kind: ServiceAccount
-    name: firebreak
-    namespace: {{ .root.Release.Namespace }}
-{{- end }}
-
 {{/* Directory of the recordings if the chart mounts a volume for them, or else empty. */}}
 {{- define "firebreak.recordings" -}}
-{{- if (.Values.record | default dict).enabled -}}
+{{- if .Values.record.enabled -}}
 {{ .Values.config.record | default "/var/lib/firebreak/recordings" }}
 {{- end -}}
 {{- end }}
 
-{{/*
-Not empty if the ValidatingAdmissionPolicies are installed. The value is absent after an upgrade with --reuse-values.
-`helm template` knows a cluster's version, but not its kinds.
-*/}}
+{{/* Not empty if the ValidatingAdmissionPolicies are installed. `helm template` knows a cluster's version, but not its kinds. */}}
 {{- define "firebreak.isConfined" -}}
-{{- if and (ne (toString .Values.rbac.confine) "false") (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}true{{ end -}}
-{{- end }}
-
-{{/* The namespaces of a list that exist, as JSON. `helm template` cannot look, so it keeps them all. An empty name stays too. */}}
-{{- define "firebreak.existingNamespaces" -}}
-{{- $existing := list -}}
-{{- range . -}}
-{{- if or (not .) (not (include "firebreak.hasCluster" .)) -}}
-{{- $existing = append $existing . -}}
-{{- else if eq (dig "status" "phase" "" (lookup "v1" "Namespace" "" .)) "Active" -}}
-{{- $existing = append $existing . -}}
-{{- end -}}
-{{- end -}}
-{{- toJson $existing -}}
+{{- if and .Values.rbac.confine (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}true{{ end -}}
 {{- end }}
 
 {{/* Not empty if Helm is installing into a cluster, and not only printing objects. */}}

@@ -1,5 +1,4 @@
-{{- /* The value is absent after an upgrade with --reuse-values. */}}
-{{- $monitoring := .Values.monitoring | default dict }}
+{{- $monitoring := .Values.monitoring }}
 {{- $files := dict "podMonitor" "podmonitor" "prometheusRule" "rules-prometheusrule" "formerNames" "former-names-prometheusrule" }}
 {{- range $value, $file := $files }}
 {{- if get $monitoring $value }}

@@ -33,7 +33,7 @@ spec:
         - port: 5353
           protocol: TCP
     - ports:
-        {{- range .Values.networkPolicy.apiServerPorts | default (list 443 6443 8443 16443) }}
+        {{- range list 443 6443 8443 16443 }}
         - port: {{ . }}
           protocol: TCP
         {{- end }}

@@ -5,8 +5,7 @@
 {{- $backups = append $backups "backup-credentials" | uniq }}
 {{- end }}
 {{- $backups = and .Values.backups.enabled $backups }}
-{{/* The value is absent after an upgrade with --reuse-values. */}}
-{{- $stops := ne (toString .Values.rbac.stopChaos) "false" }}
+{{- $stops := .Values.rbac.stopChaos }}
 {{- range splitList "---\n" (.Files.Get "files/rbac.yaml") }}
 {{- $object := fromYaml . }}
 {{/* Empty resourceNames would grant access to all Secrets, so omit firebreak-backups if none are listed. */}}

@@ -1,71 +1,43 @@
-{{- /* The deprecated values for runs, with their defaults. docs/upgrading.md says what replaces them. */}}
-{{- $runs := .Values.runs | default dict }}
-{{- $enabledIn := $runs.enabledIn | default list | uniq }}
-{{- /* An empty name stands for the whole cluster. */}}
-{{- $injections := $runs.enabled | default false | ternary ($runs.namespaces | default (list "")) list }}
-{{- range include "firebreak.existingNamespaces" (concat $injections $enabledIn | uniq) | fromJsonArray }}
----
-{{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-injections" "kind" "ClusterRole" "role" "firebreak-injections") }}
+{{- $runs := .Values.runs }}
+{{- if $runs.byLabel }}
+{{- range rest (splitList "---\n" (include "firebreak.file" (dict "root" . "file" "files/runs.yaml"))) }}
+{{- $object := fromYaml . }}
+{{- if $object.rules }}
+{{- $_ := set $object "rules" (include "firebreak.probeRules" $runs | fromYamlArray) }}
 {{- end }}
-{{- $allPods := and $runs.enabled (dig "egress" "allPods" true $runs) }}
-{{- $opensPorts := or $runs.enabled (and $enabledIn (dig "egress" "otherHosts" false $runs)) }}
-{{- $ports := and $opensPorts (dig "egress" "ports" (list 80 3306 5432 8080 9090) $runs) }}
-{{- if and .Values.networkPolicy.enabled (or $allPods $ports $enabledIn) }}
+{{- if or $.Values.networkPolicy.enabled (ne $object.kind "NetworkPolicy") }}
 ---
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata:
-  name: firebreak-runs
-  namespace: {{ .Release.Namespace }}
-  labels:
-    {{- include "firebreak.labels" . | nindent 4 }}
-spec:
-  podSelector:
-    matchLabels:
-      app.kubernetes.io/name: firebreak
-  policyTypes:
-    - Egress
-  egress:
-    {{- if $allPods }}
-    - to:
-        - namespaceSelector: {}
-    {{- end }}
-    {{- with $enabledIn }}
-    - to:
-        - namespaceSelector:
-            matchExpressions:
-              - {key: kubernetes.io/metadata.name, operator: In, values: {{ toJson . }}}
-    {{- end }}
-    {{- with $ports }}
-    - to:
-        {{- include "firebreak.anyHost" . | nindent 8 }}
-      ports:
-        {{- range . }}
-        - {port: {{ . }}, protocol: TCP}
-        {{- end }}
-    {{- end }}
+{{ toYaml $object }}
 {{- end }}
-{{- range include "firebreak.existingNamespaces" (concat ($runs.probeNamespaces | default list) $enabledIn | uniq) | fromJsonArray }}
+{{- end }}
+{{- /* Unconfined, this right would reach every namespace. An administrator then binds the role. */}}
+{{- if include "firebreak.isConfined" . }}
+{{ include "firebreak.file" (dict "root" . "file" "files/bindings.yaml") }}
+{{- end }}
+{{- end }}
+{{- if $runs.nodes }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
+kind: ClusterRole
 metadata:
-  name: firebreak-run-probes
-  namespace: {{ quote . }}
+  name: firebreak-run-nodes
   labels:
-    {{- include "firebreak.labels" $ | nindent 4 }}
+    {{- include "firebreak.labels" . | nindent 4 }}
 rules:
-  {{- include "firebreak.probeRules" $runs | nindent 2 }}
+  - {apiGroups: [""], resources: [nodes], verbs: [get, patch]}
 ---
-{{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-probes" "kind" "Role" "role" "firebreak-run-probes") }}
----
-{{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-conditions" "kind" "ClusterRole" "role" "firebreak-viewer") }}
-{{- end }}
-{{- range include "firebreak.existingNamespaces" (concat ($runs.restoreNamespaces | default list) $enabledIn | uniq) | fromJsonArray }}
----
-{{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-restores" "kind" "ClusterRole" "role" "firebreak-restores") }}
-{{- end }}
-{{- range include "firebreak.existingNamespaces" ($runs.suites | default false | ternary (list "") $enabledIn) | fromJsonArray }}
----
-{{ include "firebreak.binding" (dict "root" $ "namespace" . "name" "firebreak-run-suites" "kind" "ClusterRole" "role" "firebreak-suites") }}
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: firebreak-run-nodes
+  labels:
+    {{- include "firebreak.labels" . | nindent 4 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: firebreak-run-nodes
+subjects:
+  - kind: ServiceAccount
+    name: firebreak
+    namespace: {{ .Release.Namespace }}
 {{- end }}

@@ -1,6 +1,5 @@
 {{- /* Only Helm knows that this is a hook. Applied from `helm template`, it would stop all runs at once. */}}
-{{- $runs := .Values.runs | default dict }}
-{{- if and (or $runs.byLabel $runs.enabled $runs.enabledIn $runs.restoreNamespaces) (include "firebreak.hasCluster" .) }}
+{{- if and .Values.runs.byLabel (include "firebreak.hasCluster" .) }}
 apiVersion: batch/v1
 kind: Job
 metadata:

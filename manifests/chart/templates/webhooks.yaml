@@ -1,6 +1,6 @@
 {{- $variant := ternary "" "-1.28" .Values.webhooks.matchConditions -}}
 {{ include "firebreak.webhooks" (dict "root" . "file" (printf "files/webhooks%s.yaml" $variant)) }}
-{{- if or .Values.webhooks.guardPods .Values.webhooks.guardDeletions }}
+{{- if .Values.webhooks.guardPods }}
 ---
 {{ include "firebreak.webhooks" (dict "root" . "file" (printf "files/deletions%s.yaml" $variant)) }}
 {{- end }}

@@ -9,7 +9,8 @@ use serde_json::Value;
 use crate::harness::audit::ACCOUNT;
 use crate::harness::{TestCluster, until};
 use crate::support::installation::{
-    INSTALL, all_objects, firebreak_objects, objects, path, remove, run_helm, wait_crds_listable,
+    INSTALL, all_objects, firebreak_objects, helm_output, objects, path, remove, run_helm,
+    wait_crds_listable,
 };
 
 const WEBHOOK_CONFIGURATION: &str = "validatingwebhookconfiguration";
@@ -139,24 +140,22 @@ fn assert_chart_matches_manifest(cluster: &TestCluster) {
     assert_eq!(*rolling_update, one_by_one);
 }
 
-/// Checks that the values for runs add the objects of the optional manifests, and nothing else.
+/// Checks that the value for runs adds the objects of the component for runs, and nothing else.
 fn assert_run_values_match_manifests(cluster: &TestCluster) {
     let default = render_chart(cluster, &[]);
-    let mut added = render_chart(cluster, &["--set=runs.enabled=true,runs.probeNamespaces={shop}"]);
+    let mut added = render_chart(cluster, &["--set=runs.byLabel=true"]);
     added.retain(|name, object| default.get(name) != Some(object));
-    let read = |file| objects(&std::fs::read_to_string(path(file)).unwrap());
-    let mut expected = read("manifests/probes.yaml");
-    for object in expected.values_mut() {
-        object["metadata"]["namespace"] = "shop".into();
+
+    let mut expected = Objects::new();
+    for file in ["overlays/components/runs/runs.yaml", "overlays/components/runs/bindings.yaml"] {
+        expected.extend(objects(&std::fs::read_to_string(path(file)).unwrap()));
     }
-    expected.extend(read("manifests/runs.yaml"));
     assert_eq!(added, expected);
 }
 
 fn assert_rbac_values_apply(cluster: &TestCluster) {
-    // A null removes the value, as `--reuse-values` from an older release does.
     for (flag, namespace) in [
-        ("--set=rbac.confine=null", Some("firebreak")),
+        ("--set=rbac.confine=true", Some("firebreak")),
         ("--namespace=other", Some("other")),
         ("--set=rbac.confine=false", None),
         ("--kube-version=1.29.9", None),
@@ -192,15 +191,48 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
     }
 }
 
+fn assert_unknown_values_are_refused(cluster: &TestCluster) {
+    for value in ["replica", "webhooks.guardDeletions", "runs.enabled", "config.clientAuthority"] {
+        let setting = format!("--set={value}=true");
+        let output = helm_output(cluster, &["template", &path("manifests/chart"), &setting]);
+
+        let error = String::from_utf8_lossy(&output.stderr);
+        assert!(!output.status.success(), "{value} was accepted");
+        assert!(error.contains(&value.replace('.', "/")), "{error}");
+        assert!(error.contains("docs/upgrading.md"), "{error}");
+    }
+}
+
+/// Renders the base with one component, from a kustomization such as a user writes.
+fn render_component(cluster: &TestCluster, component: &str) -> String {
+    let dir = cluster.dir().join(component);
+    std::fs::create_dir_all(&dir).unwrap();
+
+    // kustomize accepts only relative paths.
+    let root = "../".repeat(dir.canonicalize().unwrap().components().count());
+    let kustomization = format!(
+        "resources: [{root}{}]\ncomponents: [{root}{}/{component}]\n",
+        path("manifests"),
+        path("overlays/components")
+    );
+    std::fs::write(dir.join("kustomization.yaml"), kustomization).unwrap();
+
+    cluster.kubectl(&["kustomize", dir.to_str().unwrap()]).succeeds()
+}
+
 /// Upgrades a release with the optional values, and checks what they grant.
 fn check_optional_values(cluster: &TestCluster, chart: &str) {
-    let values = "--set=runs.enabled=true,runs.namespaces={default},runs.probeNamespaces={default},\
-                  runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
+    let values = "--set=runs.byLabel=true,runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
     run_helm(
         cluster,
         &["upgrade", "firebreak", chart, "--namespace=firebreak", "--reuse-values", values],
     );
+    // Simulated nodes run no server, which would bind this role in a labelled namespace.
     let inside = "--namespace=default";
+    let binding = ["rolebinding", "firebreak-run-access", inside];
+    let role = ["--clusterrole=firebreak-run-access", "--serviceaccount=firebreak:firebreak"];
+    cluster.kubectl(&[&["create"], &binding[..], &role].concat()).succeeds();
+
     let outside = "--namespace=kube-system";
     for granted in [["delete", "pods", inside], ["get", "secrets/app", inside]] {
         until("the permission is granted", || can_i(cluster, &granted));
@@ -214,6 +246,8 @@ fn check_optional_values(cluster: &TestCluster, chart: &str) {
     for permission in forbidden {
         assert!(can_i(cluster, permission).is_err(), "{permission:?}");
     }
+    cluster.kubectl(&[&["delete"], &binding[..]].concat()).succeeds();
+
     let dashboard = cluster.get("/api/v1/namespaces/firebreak/configmaps/firebreak-dashboard");
     let shipped = std::fs::read_to_string(path("manifests/monitoring/dashboard.json")).unwrap();
     assert_eq!(dashboard["data"]["firebreak.json"], shipped);
@@ -286,17 +320,12 @@ pub(crate) mod long {
 
     pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
         cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-        for overlay in [
-            "overlays/kubernetes-1.28",
-            "overlays/guard-deletions",
-            "overlays/guard-data",
-            "overlays/recommended",
-        ] {
+        for overlay in ["overlays/kubernetes-1.28", "overlays/recommended"] {
             cluster.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)]).succeeds();
         }
         let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
         assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
-        let text = cluster.kubectl(&["kustomize", &path("overlays/cert-manager")]).succeeds();
+        let text = render_component(cluster, "cert-manager");
         let cert_manager_kinds = ["Certificate", "Issuer"];
         let supported = ManifestReader::default().read_text("overlay", &text).manifests;
         let supported = supported.iter().map(|it| it.object.value());
@@ -379,12 +408,13 @@ pub(crate) mod long {
         assert_chart_matches_manifest(cluster);
         assert_run_values_match_manifests(cluster);
         assert_rbac_values_apply(cluster);
+        assert_unknown_values_are_refused(cluster);
         crate::manifests::recommended::check_chart(cluster);
 
         let namespace_flag = "--namespace=firebreak";
         remove(cluster);
         let before = all_objects(cluster);
-        let guarded = "--set=webhooks.guardDeletions=true";
+        let guarded = "--set=webhooks.guardPods=true";
         let installed = run_helm(
             cluster,
             &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],

@@ -35,9 +35,6 @@ pub(crate) fn check_chart(cluster: &TestCluster) {
         assert!(resources(confinement).any(|confined| confined == resource), "{resource}");
     }
 
-    let old_name = render_chart(cluster, &["--set=webhooks.guardDeletions=true"]);
-    assert!(old_name == render_chart(cluster, &["--set=webhooks.guardPods=true"]));
-
     let opened = render_chart(cluster, &["--set=networkPolicy.egressPorts={9000,80}"]);
     let egress = &opened[&("NetworkPolicy".to_owned(), "firebreak".to_owned())]["spec"]["egress"];
     assert_eq!(egress[1]["ports"][0]["port"], json!(443.0));
@@ -64,7 +61,7 @@ fn is_rejected_by_autopilot(object: &Value) -> bool {
         && resources(object).any(|resource| rejected.iter().any(|name| resource == name))
 }
 
-/// Upgrades a release after one of its namespaces was deleted, and to the values for Autopilot.
+/// Upgrades a release to the recommended values, with its own values, and to those for Autopilot.
 pub(crate) fn check_upgrades(cluster: &TestCluster, chart: &str) {
     let upgrade = |flags: &[&str]| {
         run_helm(
@@ -72,13 +69,9 @@ pub(crate) fn check_upgrades(cluster: &TestCluster, chart: &str) {
             &[&["upgrade", "firebreak", chart, "--namespace=firebreak"], flags].concat(),
         );
     };
-    cluster.ensure_namespace("preview");
-    upgrade(&["--set=runs.enabledIn={default,preview}"]);
-    cluster.delete_namespace("preview");
+    upgrade(&[&values("recommended")]);
     upgrade(&["--reuse-values"]);
-    cluster
-        .kubectl(&["get", "rolebinding", "firebreak-run-injections", "--namespace=default"])
-        .succeeds();
+    cluster.kubectl(&["get", "clusterrole", "firebreak-run-access"]).succeeds();
     upgrade(&[&values("recommended"), &values("gke-autopilot")]);
     // Simulated nodes cannot run the hook that comes with runs.
     upgrade(&["--reset-values"]);

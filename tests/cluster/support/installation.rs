@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
-use std::process::Command;
+use std::process::{Command, Output};
 
 use firebreak::api::policy::{GROUP, VERSION};
 use firebreak::cli::inputs::manifest::ManifestReader;
@@ -15,13 +15,18 @@ pub(crate) const INSTALL: &str = "manifests/install.yaml";
 
 /// Runs `helm`, asserts that it succeeds, and returns its stdout.
 pub(crate) fn run_helm(cluster: &TestCluster, arguments: &[&str]) -> String {
-    let home = cluster.dir().join("helm");
-    let mut command = Command::new(helm());
-    command.arg("--kubeconfig").arg(cluster.kubeconfig()).args(arguments).env("HOME", home);
-    let output = command.output().expect("helm should start");
+    let output = helm_output(cluster, arguments);
     let err = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "helm {}: {err}", arguments.join(" "));
     String::from_utf8_lossy(&output.stdout).into_owned()
+}
+
+/// Runs Helm, which may fail.
+pub(crate) fn helm_output(cluster: &TestCluster, arguments: &[&str]) -> Output {
+    let home = cluster.dir().join("helm");
+    let mut command = Command::new(helm());
+    command.arg("--kubeconfig").arg(cluster.kubeconfig()).args(arguments).env("HOME", home);
+    command.output().expect("helm should start")
 }
 
 /// Returns the names of all objects of the kinds that an installation could leave behind.

@@ -9,7 +9,7 @@ import yaml
 from conformance.cluster import Cluster
 from conformance.drills.storage import HERE, empty_released_volumes
 from harness.node import Object
-from harness.system import REPOSITORY, until
+from harness.system import until
 
 LEFTOVER_KINDS = "pods,jobs,statefulsets,services,secrets,configmaps,persistentvolumeclaims,networkpolicies"
 
@@ -25,8 +25,7 @@ class Namespace:
         if not cluster.get("namespace", self.name):
             cluster.kubectl("create", "namespace", self.name)
         until("the default ServiceAccount", lambda: self.kubectl("get", "serviceaccount", "default"))
-        self.kubectl("apply", f"--filename={REPOSITORY}/manifests/probes.yaml")
-        self.bind()
+        cluster.label_for_runs(self.name)
 
     def kubectl(self, *arguments: str, stdin: str = "") -> str:
         return self.cluster.kubectl(f"--namespace={self.name}", *arguments, stdin=stdin)
@@ -41,12 +40,14 @@ class Namespace:
     def patch(self, name: str, patch: Object, *options: str) -> None:
         self.kubectl("patch", name, "--type=merge", f"--patch={json.dumps(patch)}", *options)
 
-    def bind(self) -> None:
-        options = ["--clusterrole=firebreak-restores", "--serviceaccount=firebreak:firebreak"]
-        self.kubectl("create", "rolebinding", "restores", *options)
+    def unbind(self) -> None:
+        """Takes firebreak's permissions away at once. It would keep the binding itself while a run is open."""
+        self.cluster.kubectl("label", "namespace", self.name, "firebreak.dev/runs-")
+        self.kubectl("delete", "rolebinding", "firebreak-run-access")
 
     def start(self, restore: Object, recovery: Object | None = None) -> "Drill":
         """Applies a drill with a name of its own, and starts a run of it."""
+        self.cluster.wait_until_runs_are_enabled(self.name)
         name = f"drill-{secrets.token_hex(3)}"
         head = {"apiVersion": "firebreak.dev/v1alpha1", "metadata": {"name": name}}
         spec: Object = {

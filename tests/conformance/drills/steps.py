@@ -77,12 +77,12 @@ def firebreak_is_killed_in_every_phase(source: Source) -> Result:
 def role_is_unbound(source: Source) -> Result:
     drill = source.start()
     drill.wait_for_restore()
-    source.namespace.kubectl("delete", "rolebinding", "restores")
+    source.namespace.unbind()
     try:
         drill.abort()
         return drill.ends(ABORTED), source.check_unharmed()
     finally:
-        source.namespace.bind()
+        source.namespace.cluster.label_for_runs(source.namespace.name)
 
 
 def point_in_time_is_after_the_last_commit(source: Source) -> Result:
@@ -144,7 +144,7 @@ def backups_agree_with_the_archive(source: Source) -> Result:
 def namespace_is_deleted(source: Source) -> Result:
     drill = source.start()
     drill.wait_for_restore()
-    source.namespace.kubectl("delete", "rolebinding", "restores")
+    source.namespace.unbind()
     start = time.monotonic()
     source.namespace.delete()
     assert drill.status()["phase"] == "Closed"

@@ -9,7 +9,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 import yaml
 
-from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, CRUNCHY, S3, Cluster
+from conformance.cluster import CLOUDNATIVE_PG, CRUNCHY, S3, Cluster
 from conformance.drills import storage
 from conformance.drills.drill import Namespace
 from conformance.drills.source import OPERATORS, Operator
@@ -127,10 +127,10 @@ def older_than_its_defaults(database: Database) -> str:
 @pytest.fixture(scope="module")
 def with_credentials(with_storage: Cluster) -> Iterator[Cluster]:
     assert with_storage.installation
-    with_storage.installation.configure(*CHART_SETTINGS, "backups.secrets={s3}")
+    with_storage.installation.configure("backups.secrets={s3}")
     yield with_storage
     with_storage.kubectl("delete", "backupdefaults", "--all")
-    with_storage.installation.configure(*CHART_SETTINGS)
+    with_storage.installation.configure()
 
 
 @pytest.mark.parametrize(

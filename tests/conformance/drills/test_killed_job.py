@@ -75,7 +75,6 @@ def guarded(with_storage: Cluster, node: Node) -> Iterator[Cluster]:
 @contextmanager
 def deployed(stack: S) -> Iterator[S]:
     stack.prepare()
-    stack.cluster.kubectl("label", "namespace", stack.name, "firebreak.dev/runs=enabled")
     stack.deploy()
     stack.start_client()
     yield stack

@@ -66,10 +66,8 @@ def guarded(cluster: Cluster, **fields: object) -> Iterator[Database]:
         pytest.skip(f"not installed: {', '.join(sorted(missing))}")
     database = Database(cluster)
     try:
-        database.kubectl("delete", f"--filename={REPOSITORY}/manifests/probes.yaml")
         database.create(**fields)
         database.sql(f"CREATE TABLE marks AS SELECT generate_series(1, {ROWS})")
-        cluster.kubectl("label", "namespace", database.name, "firebreak.dev/runs=enabled")
         with cluster.fully_guarded():
             yield database
     finally:

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from conformance.cluster import CHART_SETTINGS, CLOUDNATIVE_PG, CRUNCHY, S3, Cluster
+from conformance.cluster import CLOUDNATIVE_PG, CRUNCHY, S3, Cluster
 from conformance.drills import storage
 from conformance.drills.library.databases import MySQL
 from conformance.drills.library.stack import SIZED
@@ -30,7 +30,7 @@ def bare(with_storage: Cluster) -> Iterator[Cluster]:
     assert with_storage.installation
     with_storage.installation.uninstall()
     yield with_storage
-    with_storage.installation.configure(*CHART_SETTINGS)
+    with_storage.installation.configure()
 
 
 @pytest.fixture

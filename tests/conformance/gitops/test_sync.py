@@ -4,7 +4,7 @@ import json
 import time
 from pathlib import Path
 
-from conformance.cluster import ARGO_CD, CHART_SETTINGS, Cluster
+from conformance.cluster import ARGO_CD, Cluster
 from conformance.gitops.controllers import Controller
 from conformance.gitops.shop import Shop
 from harness import programs
@@ -196,4 +196,4 @@ def test_life_in_git(controller: Controller, cluster: Cluster, node: Node, resul
     ):
         results.add(f"{controller.tool}: {step.__name__.replace('_', ' ')}", "", step())
     cluster.kubectl("delete", "namespace", story.shop.namespace)
-    cluster.installation.configure(*CHART_SETTINGS)
+    cluster.installation.configure()

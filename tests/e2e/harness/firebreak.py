@@ -12,6 +12,8 @@ from harness.runs import Run
 from harness.system import E2E, REPOSITORY, Argument, CommandError, attempt, run, until
 
 CHART = "manifests/chart"
+# Succeeds once firebreak has bound the role for runs in a labelled namespace.
+MAY_RUN = ("auth", "can-i", "delete", "pods", "--as=system:serviceaccount:firebreak:firebreak")
 RECOMMENDED = f"--values={REPOSITORY / CHART}/values-recommended.yaml"
 RUNS_BY_HAND = E2E / "manifests/runs-by-hand.yaml"
 
@@ -42,6 +44,7 @@ class Firebreak:
         install = ("install", "firebreak", str(chart), "--create-namespace", image, *options)
         if "runs" in yaml.safe_load((chart / "values.yaml").read_text()):
             self._helm(*install, f"--values={E2E}/manifests/values.yaml")
+            self._enable_runs()
         else:
             self._helm(*install)
             self.node.kubectl("apply", f"--filename={RUNS_BY_HAND}")
@@ -49,9 +52,8 @@ class Firebreak:
 
     def upgrade(self) -> None:
         values = f"--values={E2E}/manifests/values.yaml"
-        # The released charts, which share that file, reject this value.
-        suites = "--set=runs.suites=true"
-        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", values, suites)
+        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", values)
+        self._enable_runs()
 
     def configure(self, *settings: str) -> None:
         """Installs this tree's chart with the recommended values and these settings, without a policy."""
@@ -73,6 +75,7 @@ class Firebreak:
         # The recommended values keep the CRDs, whose policies would apply to the next test.
         self.node.kubectl("delete", "--ignore-not-found", "--filename=manifests/crds")
         self.node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
+        self.node.kubectl("label", "namespaces", "--selector=kubernetes.io/metadata.name=shop", "firebreak.dev/runs-")
 
     def images(self) -> list[str]:
         """Returns the repository of each pod's image."""
@@ -122,6 +125,10 @@ class Firebreak:
     def _helm(self, *arguments: Argument) -> None:
         helm = programs.go_binaries("helm") / "helm"
         run(*self.node.enter, helm, *arguments, "--namespace=firebreak", "--wait")
+
+    def _enable_runs(self) -> None:
+        self.node.kubectl("label", "--overwrite", "namespace", "shop", "firebreak.dev/runs=enabled")
+        until("runs to be enabled", lambda: self.node.kubectl(*MAY_RUN, "--namespace=shop"))
 
     def _protect(self) -> None:
         apply = ["apply", f"--filename={E2E}/manifests/policy.yaml"]

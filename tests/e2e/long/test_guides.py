@@ -107,7 +107,6 @@ def student(
         node.kubectl("delete", "--namespace=shop", "sanctionedexperiments,restoretests", "--all")
         node.kubectl("delete", "blastradiuspolicies", "--all")
         installation.uninstall()
-        node.kubectl("label", "namespace", "shop", "firebreak.dev/runs-")
     shutil.rmtree(home)
 
 

@@ -109,7 +109,7 @@ def test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback
     if programs.released_version() in (*BEFORE_TEAMS, "0.3.0"):
         pytest.skip("this release records no deletions")
     firebreak = uninstalled
-    firebreak.install_released("--set=webhooks.guardDeletions=true,webhooks.guardData=true")
+    firebreak.install_released("--set=webhooks.guardPods=true,webhooks.guardData=true")
     node.apply("manifests/doomed.yaml")
     node.kubectl("wait", "pvc/data-doomed-0", "--namespace=doomed", "--for=create")
     node.kubectl("wait", "pvc/data-doomed-0", "--namespace=doomed", "--for=jsonpath={.status.phase}=Bound")

@@ -79,11 +79,8 @@ fn initial_drill_names_only_the_roles_and_keys_that_are_missing() {
         &["add password to Secret db/orders-app"],
         &["is not bound", "hunter2"],
     );
-    let probes = source("manifests/probes.yaml").text;
-    dir.add(
-        "world/probes.yaml",
-        &probes.replace("\nmetadata:\n", "\nmetadata:\n  namespace: db\n"),
-    );
+    dir.add("world/runs.yaml", &source("overlays/components/runs/runs.yaml").text);
+    dir.add("world/probes.yaml", &BINDING.replace("restores", "run-probes"));
     dir.add("world/secret.json", &secret(json!({"username": "a", "password": "b"})).to_string());
     assert_says(&init(), 0, &["has-tables"], &["Before you apply this"]);
 }

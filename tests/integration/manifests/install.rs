@@ -8,7 +8,7 @@ use std::process::Command;
 
 use firebreak::base::calendar::parse_duration;
 use firebreak::base::yaml;
-use firebreak::cluster::config::{CertificateSource, Config, ConfigSources};
+use firebreak::cluster::config::{CertificateSource, Config, ConfigSources, SETTINGS};
 use firebreak::cluster::k8s::resources::of_kind;
 use firebreak::server::manifests::backups::mutating_configuration;
 use firebreak::server::manifests::webhooks::{MatchConditionSupport, validating_configuration};
@@ -83,8 +83,7 @@ fn install_yaml_contains_every_manifest_in_order() {
 #[test]
 fn every_manifest_is_installed_or_listed_as_optional() {
     let listed: BTreeSet<String> = manifest_paths().into_iter().collect();
-    let optional =
-        ["deletions.yaml", "install.yaml", "kustomization.yaml", "probes.yaml", "runs.yaml"];
+    let optional = ["install.yaml", "kustomization.yaml"];
     for file in sources("manifests") {
         let separate = [
             "manifests/chart/",
@@ -302,7 +301,7 @@ fn webhook_port_is_routed_to_the_listener() {
     let of_kind = |kind: &str| all.iter().find(|it| it["kind"] == kind).unwrap();
     let service = of_kind("Service");
     let mut configurations = documents("manifests/webhooks.yaml");
-    configurations.extend(documents("manifests/deletions.yaml"));
+    configurations.extend(documents("overlays/components/guard-pods/pods.yaml"));
     configurations.extend(documents("manifests/backups.yaml"));
     for configuration in &configurations {
         for webhook in configuration["webhooks"].as_array().unwrap() {
@@ -388,8 +387,12 @@ fn every_webhook_configuration_gets_the_ca_bundle() {
     let CertificateSource::SelfSigned { webhooks, .. } = config.certificates else {
         panic!("{:?}", config.certificates);
     };
-    for file in ["webhooks.yaml", "deletions.yaml", "backups.yaml"] {
-        let configuration = documents(&format!("manifests/{file}")).remove(0);
+    for file in [
+        "manifests/webhooks.yaml",
+        "manifests/backups.yaml",
+        "overlays/components/guard-pods/pods.yaml",
+    ] {
+        let configuration = documents(file).remove(0);
         let name = as_string(&configuration["metadata"]["name"]);
         assert!(webhooks.iter().any(|it| it == name), "{name}: {webhooks:?}");
     }
@@ -415,6 +418,22 @@ fn chart_values_match_their_schema() {
     assert_same_keys("", &values, &schema);
 }
 
+/// Helm then refuses an unknown setting before it changes the ConfigMap, with which no pod would start.
+#[test]
+fn chart_schema_names_the_settings_of_the_server() {
+    const PATH: &str = "manifests/chart/values.schema.json";
+
+    let sections: BTreeSet<&str> =
+        SETTINGS.iter().filter_map(|setting| setting.key.split('.').next()).collect();
+    let pattern = format!("^({})([.]|$)", Vec::from_iter(sections).join("|"));
+
+    let text = source(PATH).text;
+    let schema: Value = serde_json::from_str(&text).unwrap();
+    let patterns = schema["properties"]["config"]["patternProperties"].as_object().unwrap();
+    let stored = patterns.keys().next().unwrap();
+    assert_up_to_date(PATH, &text.replace(stored, &pattern));
+}
+
 /// Asserts recursively that `value` has exactly the keys that `schema` defines.
 fn assert_same_keys(path: &str, value: &Value, schema: &Value) {
     let Some(fields) = value.as_object() else {
@@ -423,18 +442,16 @@ fn assert_same_keys(path: &str, value: &Value, schema: &Value) {
     let Some(properties) = schema["properties"].as_object() else {
         return;
     };
-    assert_eq!(schema["additionalProperties"], false, "{path} allows additional properties");
+    assert_eq!(
+        schema["additionalProperties"]["$ref"], "#/definitions/unknown",
+        "{path} allows additional properties"
+    );
     for (key, value) in fields {
         assert!(properties.contains_key(key), "{path}.{key} is not in the schema");
         assert_same_keys(&format!("{path}.{key}"), value, &properties[key]);
     }
     for key in properties.keys().filter(|key| *key != "global") {
-        let is_deprecated = properties[key]["deprecated"] == true;
-        assert_ne!(
-            fields.contains_key(key),
-            is_deprecated,
-            "values.yaml must have {path}.{key} unless it is deprecated"
-        );
+        assert!(fields.contains_key(key), "{path}.{key} is not in values.yaml");
     }
 }
 

@@ -25,11 +25,9 @@ use crate::support::upstream;
 const GENERATED: &[(&str, ManifestPart)] = &[
     ("manifests/rbac.yaml", ManifestPart::Rbac),
     ("manifests/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
-    ("manifests/deletions.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
     ("manifests/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
     ("manifests/chart/files/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
     ("manifests/chart/files/backups-1.28.yaml", ManifestPart::Backups(WITHOUT_CONDITIONS)),
-    ("overlays/guard-deletions/deletions.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
     ("overlays/components/guard-pods/pods.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
     ("manifests/chart/files/rbac.yaml", ManifestPart::Rbac),
     ("manifests/chart/files/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
@@ -55,8 +53,7 @@ fn generated_manifests_are_up_to_date() {
 #[test]
 fn generated_data_webhooks_are_up_to_date() {
     for (path, flags) in [
-        ("overlays/guard-data/data.yaml", &[][..]),
-        ("overlays/components/guard-data/data.yaml", &[]),
+        ("overlays/components/guard-data/data.yaml", &[][..]),
         ("manifests/chart/files/data.yaml", &[]),
         ("manifests/chart/files/data-1.28.yaml", &["--without-conditions"]),
     ] {

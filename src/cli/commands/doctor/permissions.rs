@@ -349,13 +349,13 @@ mod tests {
     }
 
     #[test]
-    fn shipped_network_policy_blocks_probes_until_runs_yaml_is_applied() {
+    fn shipped_network_policy_blocks_probes_until_runs_are_enabled() {
         let is_blocked = |objects: Vec<Value>| {
             let observed = Observation::with(objects);
             egress(&observed, &observed.cluster.inventory()).is_some()
         };
         let network = documents(include_str!("../../../../manifests/network.yaml"));
-        let runs = documents(include_str!("../../../../manifests/runs.yaml"));
+        let runs = documents(include_str!("../../../../overlays/components/runs/runs.yaml"));
         assert!(is_blocked(network.clone()));
         assert!(!is_blocked([network, runs].concat()));
         assert!(!is_blocked(Vec::new()));

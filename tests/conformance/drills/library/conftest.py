@@ -95,11 +95,10 @@ def stacks(with_storage: Cluster, node: Node) -> Iterator[Stacks]:
             node.kubectl("label", "node", worker, f"{REGION}={zone}")
         add_chaos_daemons(node)
         stacks = Stacks(with_storage)
-        namespaces = [CLOUDNATIVE_PG, *(stack.name for stack in stacks.all)]
         try:
             # The draft policies protect databases only if there is one.
             stacks.get(CloudNativePG)
-            with_storage.kubectl("label", "namespace", *namespaces, "firebreak.dev/runs=enabled")
+            with_storage.label_for_runs(CLOUDNATIVE_PG)
             with with_storage.fully_guarded("runs.nodes=true", "runs.probeExec=true"):
                 yield stacks
         finally:

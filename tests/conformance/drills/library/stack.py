@@ -14,7 +14,7 @@ from conformance.estate import QUICK
 from conformance.sandbox import documents
 from harness import client
 from harness.node import Object
-from harness.system import E2E, REPOSITORY, run, until
+from harness.system import E2E, run, until
 
 HERE = Path(__file__).parent
 # The storage class of volumes that are file systems of their own, so that they can be filled.
@@ -53,8 +53,6 @@ class Stack(Namespace, ABC):
     client_target: tuple[str, str] | None = None
 
     def prepare(self) -> None:
-        # The chart grants these permissions.
-        self.kubectl("delete", f"--filename={REPOSITORY}/manifests/probes.yaml")
         self.kubectl("create", "configmap", "pods", f"--from-file={E2E}/pods")
 
     @abstractmethod
