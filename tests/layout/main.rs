@@ -14,7 +14,6 @@ mod code_paths;
 mod directories;
 mod embedded;
 mod fuzz_targets;
-mod old_names;
 mod operators;
 mod site;
 mod tiers;

@@ -16,9 +16,6 @@ const LOOKUP: &str = "docs/reference/README.md";
 /// The page that lists those for developers.
 const CONTRIBUTING: &str = ".github/CONTRIBUTING.md";
 
-/// Start of a page that only forwards an address that a release prints.
-const FORWARDING_TITLE: &str = "# Moved: ";
-
 /// A link, with its target file relative to the repository root, and its fragment.
 struct Link {
     file: String,
@@ -124,32 +121,9 @@ fn every_page_is_listed_once() {
     for page in pages() {
         let is_omitted = page.path == "README.md"
             || lists.contains(&page.path.as_str())
-            || page.path.starts_with("docs/runbook/Firebreak")
-            || page.text.starts_with(FORWARDING_TITLE);
+            || page.path.starts_with("docs/runbook/Firebreak");
         let count = files.iter().filter(|file| **file == page.path).count();
         assert_eq!(count, usize::from(!is_omitted), "entries for {} in {lists:?}", page.path);
-    }
-}
-
-#[test]
-fn addresses_that_releases_print_resolve() {
-    let addresses = source("tests/layout/printed-addresses.txt").text;
-    for address in addresses.lines().filter(|line| !line.starts_with('#')) {
-        let (file, heading) = address.split_once('#').unwrap_or((address, ""));
-        let anchors = heading_anchors(&source(&format!("docs/{file}")).text);
-        assert!(heading.is_empty() || anchors.contains(heading), "docs/{address} does not exist");
-    }
-}
-
-#[test]
-fn no_page_links_to_a_forwarding_page() {
-    let pages = pages();
-    let forwarding = pages.iter().filter(|page| page.text.starts_with(FORWARDING_TITLE));
-    let forwarding: BTreeSet<&str> = forwarding.map(|page| page.path.as_str()).collect();
-    for page in &pages {
-        for link in links(page) {
-            assert!(!forwarding.contains(link.file.as_str()), "{}: {}", page.path, link.file);
-        }
     }
 }
 
