@@ -189,8 +189,11 @@ impl<'a> Completion<'a> {
     /// Returns the matching subcommands, flags or enum values, or `None` if the word may be a path.
     pub(super) fn keywords(&self) -> Option<BTreeSet<String>> {
         let Some((arg, start)) = self.value_of else {
-            let subcommands =
-                self.command.get_subcommands().map(|command| command.get_name().to_owned());
+            let subcommands = self
+                .command
+                .get_subcommands()
+                .filter(|command| !command.is_hide_set())
+                .map(|command| command.get_name().to_owned());
             let flags = self.command.get_arguments().filter_map(Arg::get_long);
             return Some(if self.word.starts_with('-') {
                 self.matching(0, flags.map(|long| format!("--{long}")))

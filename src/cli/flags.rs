@@ -24,13 +24,13 @@ const ACROSS_NAMESPACES: [&str; 12] = [
     "backups",
     "databases",
     "denials",
-    "experiment",
-    "policy",
+    "init experiment",
+    "init policy",
+    "init suite",
     "report",
     "risks",
     "snapshot",
     "stop",
-    "suite",
     "ui",
 ];
 
@@ -52,9 +52,11 @@ const CURRENT_CONTEXT: &str = "--context=";
 pub(super) fn with_shared_flags(root: Command) -> Command {
     let flag = |id: &'static str, help: &'static str| Arg::new(id).long(&id[2..]).help(help);
     let switch = |id, help| flag(id, help).action(ArgAction::SetTrue);
-    let root = root.mut_subcommands(with_impersonation_aliases);
-    let root = root.mut_subcommands(with_request_timeout).mut_subcommands(with_kubectl_flags);
-    root.mut_subcommands(with_namespace_flags).mut_subcommands(with_shared_formats).args([
+    let root = root.mut_subcommands(with_impersonation_names);
+    let root = root.mut_subcommands(with_request_timeout);
+    let root = map_subcommands(root, "", with_kubectl_flags);
+    let root = map_subcommands(root, "", with_namespace_flags);
+    map_subcommands(root, "", with_shared_formats).args([
         flag("--context", "Kubeconfig context to use").value_name("NAME"),
         flag("--kubeconfig", "Kubeconfig file to use").value_name("FILE"),
         flag("--request-timeout", "Time to wait for each request to the API server")
@@ -73,18 +75,26 @@ pub(super) fn with_shared_flags(root: Command) -> Command {
     ])
 }
 
+/// Applies `change` to the subcommands at any depth. It also gets the words that name each, because a name alone
+/// does not tell `backups` from `manifests backups`.
+fn map_subcommands(parent: Command, path: &str, change: fn(Command, &str) -> Command) -> Command {
+    parent.mut_subcommands(|command| {
+        let path = format!("{path} {}", command.get_name());
+        let path = path.trim_start();
+        change(map_subcommands(command, path, change), path)
+    })
+}
+
 /// Gives `--read-as` and `--read-as-group` kubectl's names, in each subcommand in which `--as` does not name the author
 /// of the requests that it judges.
-fn with_impersonation_aliases(command: Command) -> Command {
+fn with_impersonation_names(command: Command) -> Command {
     if has_own_as(&command) {
         return command;
     }
-    command.mut_subcommands(with_impersonation_aliases).mut_args(|arg| {
-        match arg.get_id().as_str() {
-            "read_as" => arg.alias("as"),
-            "read_as_group" => arg.alias("as-group"),
-            _ => arg,
-        }
+    command.mut_subcommands(with_impersonation_names).mut_args(|arg| match arg.get_id().as_str() {
+        "read_as" => arg.long("as"),
+        "read_as_group" => arg.long("as-group"),
+        _ => arg,
     })
 }
 
@@ -116,9 +126,8 @@ fn with_request_timeout(command: Command) -> Command {
 }
 
 /// Adds `--no-headers` to each subcommand with a table, and `-f` to each that takes paths.
-fn with_kubectl_flags(command: Command) -> Command {
-    let mut command = command.mut_subcommands(with_kubectl_flags);
-    if TABLES.contains(&command.get_name()) {
+fn with_kubectl_flags(mut command: Command, path: &str) -> Command {
+    if TABLES.contains(&path) {
         let flag = Arg::new(NO_HEADERS).long("no-headers").action(ArgAction::SetTrue);
         command =
             command.arg(flag.help("Leave out the header of the table, and the totals below it"));
@@ -131,8 +140,8 @@ fn with_kubectl_flags(command: Command) -> Command {
 }
 
 /// Replaces the parser of every argument whose type is an output format.
-fn with_shared_formats(command: Command) -> Command {
-    let has_names = NAME_LISTS.contains(&command.get_name());
+fn with_shared_formats(command: Command, path: &str) -> Command {
+    let has_names = NAME_LISTS.contains(&path);
     let parsers = [
         format_parser::<Format>(has_names),
         format_parser::<TableFormat>(has_names),
@@ -141,7 +150,7 @@ fn with_shared_formats(command: Command) -> Command {
         format_parser::<formats::ReportFormat>(has_names),
         format_parser::<report::ReportFormat>(has_names),
     ];
-    command.mut_subcommands(with_shared_formats).mut_args(|arg| {
+    command.mut_args(|arg| {
         let parsed = arg.get_value_parser().type_id();
         match parsers.iter().find(|parser| parser.type_id() == parsed) {
             Some(parser) => arg.value_parser(parser.clone()),
@@ -150,12 +159,10 @@ fn with_shared_formats(command: Command) -> Command {
     })
 }
 
-fn with_namespace_flags(command: Command) -> Command {
+fn with_namespace_flags(command: Command, path: &str) -> Command {
     let is_namespace = |arg: &Arg| arg.get_long() == Some("namespace");
-    let command = command
-        .mut_subcommands(with_namespace_flags)
-        .mut_args(|arg| if is_namespace(&arg) { arg.short('n') } else { arg });
-    if !ACROSS_NAMESPACES.contains(&command.get_name()) {
+    let command = command.mut_args(|arg| if is_namespace(&arg) { arg.short('n') } else { arg });
+    if !ACROSS_NAMESPACES.contains(&path) {
         return command;
     }
     let all = Arg::new("all_namespaces")
@@ -165,7 +172,7 @@ fn with_namespace_flags(command: Command) -> Command {
         .help("Use all namespaces, even with --namespace. This is the default");
     let namespace = command.get_arguments().filter(|arg| is_namespace(arg));
     let namespace: Vec<_> = namespace.map(|arg| arg.get_id().clone()).collect();
-    let all = match command.get_name() {
+    let all = match path {
         // Its `-n` is for manifests that have no namespace.
         "audit" => all,
         "stop" => all

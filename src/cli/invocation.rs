@@ -219,6 +219,8 @@ mod tests {
             ("stop -A", "--all"),
             ("stop drill -A", "cannot be used with"),
             ("-A run drill", "`run` does not list objects across namespaces"),
+            ("manifests backups -A", "does not list objects across namespaces"),
+            ("manifests backups --no-headers", "unexpected argument '--no-headers'"),
             ("-n shop snapshot", "`snapshot` is not limited to a namespace"),
             ("report drill -o yaml -f out", "redirect standard output"),
         ] {

@@ -190,8 +190,9 @@ enum Command {
     /// Pseudonymize manifests to match `snapshot --hash-names`
     HashNames(HashNamesArgs),
     /// Print the CustomResourceDefinitions
+    #[command(hide = true)]
     Crds,
-    /// Print the generated installation manifests
+    /// Print the RBAC roles of an installation
     Manifests(ManifestsArgs),
     /// Show the versions of the client and the server
     ///
@@ -201,6 +202,7 @@ enum Command {
     #[command(alias = "completion")]
     Completions(CompletionsArgs),
     /// Write the man pages to a directory
+    #[command(hide = true)]
     Man(ManArgs),
 }
 

@@ -18,27 +18,23 @@ use crate::server::manifests::webhooks::{
 #[derive(Debug, Clone, Args)]
 pub struct ManifestsArgs {
     #[command(subcommand)]
-    part: AnyPart,
+    part: ManifestPart,
 }
 
-/// Any generated manifest. [`ManifestPart`] cannot get more variants, because callers match it.
-#[derive(Debug, Clone, Copy, Subcommand)]
-enum AnyPart {
-    #[command(flatten)]
-    Released(ManifestPart),
-    /// Print the configurations of the webhooks that guard the data of databases against deletion
-    Data(CompatibilityArgs),
-}
-
-/// A generated installation manifest.
+/// A generated installation manifest. The hidden ones only serve to generate the shipped files.
 #[derive(Debug, Clone, Copy, Subcommand)]
 pub enum ManifestPart {
     /// Print the main validating webhook configuration
+    #[command(hide = true)]
     Webhooks(CompatibilityArgs),
     /// Print the configuration of the webhooks that validate pod deletions
-    #[command(name = "pods", alias = "deletions")]
-    Deletions(CompatibilityArgs),
+    #[command(hide = true)]
+    Pods(CompatibilityArgs),
+    /// Print the configurations of the webhooks that guard the data of databases against deletion
+    #[command(hide = true)]
+    Data(CompatibilityArgs),
     /// Print the configuration of the mutating webhook that adds backups to databases
+    #[command(hide = true)]
     Backups(CompatibilityArgs),
     /// Print the RBAC roles and bindings
     Rbac,
@@ -58,14 +54,7 @@ impl ManifestsArgs {
     /// # Errors
     /// Fails if the output cannot be written.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let text = match self.part {
-            AnyPart::Released(part) => to_yaml(part)?,
-            AnyPart::Data(compatibility) => documents(&[
-                data_guard::validating_configuration(compatibility.conditions()),
-                data_guard::mutating_configuration(compatibility.conditions()),
-            ])?,
-        };
-        out.write_all(text.as_bytes())?;
+        out.write_all(to_yaml(self.part)?.as_bytes())?;
         Ok(Outcome::Fine)
     }
 }
@@ -75,14 +64,10 @@ impl ManifestsArgs {
 /// # Errors
 /// Fails if an object cannot be serialized.
 pub fn to_yaml(part: ManifestPart) -> anyhow::Result<String> {
-    documents(&objects(part))
-}
-
-fn documents(objects: &[Value]) -> anyhow::Result<String> {
     let mut text = String::new();
-    for object in objects {
+    for object in objects(part) {
         text += "---\n";
-        text += &serde_saphyr::to_string(object)?;
+        text += &serde_saphyr::to_string(&object)?;
     }
     Ok(text)
 }
@@ -92,9 +77,13 @@ fn objects(part: ManifestPart) -> Vec<Value> {
         ManifestPart::Webhooks(compatibility) => {
             vec![validating_configuration(compatibility.conditions())]
         }
-        ManifestPart::Deletions(compatibility) => {
+        ManifestPart::Pods(compatibility) => {
             vec![deletion_configuration(compatibility.conditions())]
         }
+        ManifestPart::Data(compatibility) => vec![
+            data_guard::validating_configuration(compatibility.conditions()),
+            data_guard::mutating_configuration(compatibility.conditions()),
+        ],
         ManifestPart::Backups(compatibility) => {
             vec![mutating_configuration(compatibility.conditions())]
         }

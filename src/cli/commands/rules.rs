@@ -49,10 +49,10 @@ struct EvalArgs {
     #[command(flatten)]
     live: LiveClusterArgs,
     /// User to evaluate the request as
-    #[arg(long = "as", alias = "user", value_name = "USER", default_value = "")]
+    #[arg(long = "as", value_name = "USER", default_value = "")]
     user: String,
     /// Group of the user. Can be repeated
-    #[arg(long = "as-group", alias = "group", value_name = "GROUP")]
+    #[arg(long = "as-group", value_name = "GROUP")]
     groups: Vec<String>,
     /// Namespace for objects that do not specify one
     #[arg(long, short, default_value = "default")]

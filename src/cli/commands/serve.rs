@@ -49,11 +49,7 @@ impl Args for SettingFlags {
                 format!(", default: {}", setting.default)
             };
             let help = format!("{help} [env: {}{default_note}]", setting.env_var());
-            let arg = Arg::new(setting.key)
-                .long(flag)
-                .aliases(setting.aliases().map(|it| &*String::leak(it.flag())))
-                .value_name("VALUE")
-                .help(help);
+            let arg = Arg::new(setting.key).long(flag).value_name("VALUE").help(help);
             command = command.arg(arg);
         }
         command
@@ -85,9 +81,13 @@ impl ServeArgs {
     /// # Errors
     /// Fails if the configuration is invalid or a port is in use.
     pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let env_var = |name: &str| std::env::var(name).ok();
+        // `std::env::vars` would panic on a variable that is not UTF-8, even one of another program.
+        let variables: BTreeMap<String, String> = std::env::vars_os()
+            .map(|(name, value)| (name.display().to_string(), value.display().to_string()))
+            .collect();
+
         let path = self.config.clone();
-        let path = path.or_else(|| env_var("FIREBREAK_CONFIG").map(PathBuf::from));
+        let path = path.or_else(|| variables.get("FIREBREAK_CONFIG").map(PathBuf::from));
         let file = match &path {
             None => None,
             Some(path) => {
@@ -98,7 +98,7 @@ impl ServeArgs {
         };
         let sources = ConfigSources {
             file: file.as_ref().map(|(name, text)| (name.as_str(), text.as_str())),
-            variable: &env_var,
+            variables: &variables,
             flags: &self.flags.0,
         };
         let config = Config::read(&sources)?;

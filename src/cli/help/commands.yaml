@@ -218,7 +218,7 @@ crds:
     firebreak crds
 manifests:
   examples: |
-    firebreak manifests webhooks
+    firebreak manifests rbac
 manifests webhooks:
   flags: [without-conditions]
   examples: |

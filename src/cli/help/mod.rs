@@ -34,7 +34,7 @@ const OTHER_COMMANDS: [CommandGroup; 4] = [
     ),
     ("More on experiments", &["approve", "resume", "report", "schedule", "notify", "dr"]),
     ("More on clusters", &["backups", "snapshot", "hash-names", "replay", "version"]),
-    ("Try and install", &["demo", "serve", "crds", "manifests", "completions", "man"]),
+    ("Try and install", &["demo", "serve", "manifests", "completions"]),
 ];
 
 /// The entry of one command in `commands.yaml`.
@@ -97,7 +97,7 @@ fn with_short_help(arg: Arg, main_flags: &[String]) -> Arg {
 /// Makes the top-level help list the main commands under their headings, or with `lists_all` every command.
 ///
 /// clap supports only one heading for subcommands, so the listing goes into the help template.
-/// No subcommand is hidden from clap, so completions and man pages include them all.
+/// Only the commands that serve the build are hidden from clap, so completions and man pages include all others.
 pub(super) fn with_listing(root: Command, lists_all: bool) -> Command {
     let styles = root.get_styles();
     let header = styles.get_header();
@@ -148,9 +148,10 @@ mod tests {
     }
 
     #[test]
-    fn every_subcommand_is_in_exactly_one_group() {
+    fn every_visible_subcommand_is_in_exactly_one_group() {
         let root = command();
-        let mut defined: Vec<&str> = root.get_subcommands().map(Command::get_name).collect();
+        let visible = root.get_subcommands().filter(|command| !command.is_hide_set());
+        let mut defined: Vec<&str> = visible.map(Command::get_name).collect();
         let groups = MAIN_COMMANDS.iter().chain(&OTHER_COMMANDS);
         let mut grouped: Vec<&str> = groups.flat_map(|(_, names)| names.iter().copied()).collect();
         defined.sort_unstable();

@@ -42,7 +42,7 @@ impl ClusterArgs {
     /// Whether a live cluster is selected.
     ///
     /// # Errors
-    /// Fails if `--world` is combined with a live cluster, or `--read-as` is given without one.
+    /// Fails if `--world` is combined with a live cluster, or a user to impersonate is given without one.
     pub fn is_live(&self) -> anyhow::Result<bool> {
         let live = self.live.is_selected()?;
         if live && !self.world.is_empty() {

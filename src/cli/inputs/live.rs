@@ -78,11 +78,13 @@ impl LiveClusterArgs {
     /// Whether a live cluster is selected.
     ///
     /// # Errors
-    /// Fails if `--read-as` is given without `--context` or `--kubeconfig`.
+    /// Fails if a user to impersonate is given without `--context` or `--kubeconfig`.
     pub fn is_selected(&self) -> anyhow::Result<bool> {
         let selected = self.context.is_some() || self.kubeconfig.is_some();
         if let (false, Some(user)) = (selected, &self.read_as) {
-            bail!("--read-as {user:?} requires a live cluster, expected --context or --kubeconfig");
+            bail!(
+                "impersonating {user:?} requires a live cluster, expected --context or --kubeconfig"
+            );
         }
         Ok(selected)
     }

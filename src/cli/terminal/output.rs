@@ -22,7 +22,6 @@ use crate::base::object::escape_to_one_line;
 pub(crate) enum TableFormat {
     /// A table.
     #[default]
-    #[value(alias = "table")]
     Text,
     /// A table with more columns.
     Wide,

@@ -32,7 +32,7 @@ pub struct Config {
     pub certificates: CertificateSource,
     /// Path of the CA bundle that verifies client certificates. `None` disables client
     /// authentication.
-    pub client_authority: Option<PathBuf>,
+    pub client_ca_file: Option<PathBuf>,
     /// Names accepted in client certificates. Empty accepts any name.
     pub client_names: Vec<String>,
     /// Maximum staleness of the watch cache.
@@ -158,7 +158,7 @@ impl Config {
     ///
     /// # Errors
     ///
-    /// Fails if a key is unknown, a value is invalid, or settings contradict each other.
+    /// Fails if a key or a variable is unknown, a value is invalid, or settings contradict each other.
     pub fn read(sources: &ConfigSources<'_>) -> Result<Self, ConfigError> {
         let mut raw = RawSettings::merge(sources);
         let config = Self {
@@ -168,7 +168,7 @@ impl Config {
             kubeconfig: raw.path("kubeconfig"),
             context: raw.optional("context"),
             certificates: certificates(&mut raw),
-            client_authority: raw.path("clientCaFile"),
+            client_ca_file: raw.path("clientCaFile"),
             client_names: raw.strings("clientNames"),
             staleness: raw.duration("staleness"),
             audit: raw.duration("audit"),
@@ -283,9 +283,6 @@ pub fn render_effective(sources: &ConfigSources<'_>) -> String {
             | SettingType::Word(_) => serde_json::json!(entry.values.first()).to_string(),
         };
         let _ = writeln!(output, "{indent}{name}: {value} # {}", entry.origin);
-        for alias in setting.aliases() {
-            let _ = writeln!(output, "{}: {value} # deprecated alias of {name}", alias.key);
-        }
     }
     output
 }

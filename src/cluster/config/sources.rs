@@ -52,8 +52,8 @@ pub(super) struct RawValue {
 pub struct ConfigSources<'s> {
     /// Name and contents of the configuration file.
     pub file: Option<(&'s str, &'s str)>,
-    /// Looks up an environment variable.
-    pub variable: &'s dyn Fn(&str) -> Option<String>,
+    /// Environment variables, by name.
+    pub variables: &'s BTreeMap<String, String>,
     /// Flag values, by setting key.
     pub flags: &'s BTreeMap<&'static str, String>,
 }
@@ -77,37 +77,45 @@ impl RawSettings {
         for setting in SETTINGS {
             let standard = STANDARD_ENV_VARS.iter().filter(|(key, _)| *key == setting.key);
             let standard = standard.map(|(_, name)| (*name).to_owned());
-            for variable in standard.chain(setting.spellings().map(|it| it.env_var())) {
-                if let Some(text) = (sources.variable)(&variable) {
-                    raw.insert(setting, split(setting, &text), Origin::Env(variable));
+            for variable in standard.chain([setting.env_var()]) {
+                if let Some(text) = sources.variables.get(&variable) {
+                    raw.insert(setting, split(setting, text), Origin::Env(variable));
                 }
             }
-            for spelling in setting.spellings() {
-                if let Some(text) = sources.flags.get(spelling.key) {
-                    raw.insert(setting, split(setting, text), Origin::Flag(spelling.flag()));
-                }
+            if let Some(text) = sources.flags.get(setting.key) {
+                raw.insert(setting, split(setting, text), Origin::Flag(setting.flag()));
             }
         }
+        raw.reject_unknown_variables(sources.variables);
         raw
+    }
+
+    /// Records an error for each variable that starts with the same word as a setting's, but names no setting.
+    ///
+    /// Not every `FIREBREAK_` variable is meant for the server, because scripts have their own. But ignoring a
+    /// misspelt or removed `FIREBREAK_CLIENT_…` would turn client authentication off in silence.
+    fn reject_unknown_variables(&mut self, variables: &BTreeMap<String, String>) {
+        let known: Vec<String> = SETTINGS.iter().map(Setting::env_var).collect();
+
+        for name in variables.keys() {
+            if known.contains(name) || is_service_link(name, variables) {
+                continue;
+            }
+
+            let similar: Vec<&str> = known
+                .iter()
+                .map(String::as_str)
+                .filter(|variable| first_word(variable) == first_word(name))
+                .collect();
+            if !similar.is_empty() {
+                let expected = similar.join(" or ");
+                self.problems.push(format!("{name}: unknown setting, expected {expected}"));
+            }
+        }
     }
 
     fn insert(&mut self, setting: &Setting, values: Vec<String>, origin: Origin) {
         self.entries.insert(setting.key, RawValue { values, origin });
-    }
-
-    /// Sets a value from the file, which may have it under two keys. Of those, an empty value is
-    /// ignored, and two different values are an error.
-    fn put_from_file(&mut self, setting: &Setting, values: Vec<String>, location: String) {
-        let is_empty = |values: &[String]| values.iter().all(String::is_empty);
-        let earlier = self.entries.get(setting.key);
-        match earlier.filter(|it| it.origin != Origin::Default && !is_empty(&it.values)) {
-            None => self.insert(setting, values, Origin::File(location)),
-            Some(earlier) if is_empty(&values) || earlier.values == values => {}
-            Some(earlier) => self.problems.push(format!(
-                "{location}: {} is set to another value at {}, expected only one",
-                setting.key, earlier.origin
-            )),
-        }
     }
 
     fn read_file(&mut self, name: &str, text: &str) {
@@ -145,10 +153,9 @@ impl RawSettings {
 
     fn read_key(&mut self, file: &ConfigFile<'_>, key: &str, value: &Value) {
         let location = file.locate(key);
-        let has_key = |setting: &&Setting| setting.spellings().any(|it| it.key == key);
-        if let Some(setting) = SETTINGS.iter().find(has_key) {
+        if let Some(setting) = SETTINGS.iter().find(|setting| setting.key == key) {
             match strings_from_yaml(setting, value) {
-                Some(values) => self.put_from_file(setting, values, location),
+                Some(values) => self.insert(setting, values, Origin::File(location)),
                 None => self.problems.push(invalid_value_message(
                     &location,
                     setting,
@@ -275,6 +282,20 @@ fn invalid_value_message(location: &str, setting: &Setting, value: &str) -> Stri
     let key = setting.key;
     let expected = setting.accepts.describe();
     format!("{location}: {key}: {value}, expected {expected}")
+}
+
+/// Returns the word that follows `FIREBREAK_` in the name of a variable.
+fn first_word(variable: &str) -> Option<&str> {
+    variable.strip_prefix("FIREBREAK_")?.split('_').next()
+}
+
+/// Whether Kubernetes has set this variable for a Service in the pod's namespace, such as one named `firebreak-ops`.
+fn is_service_link(name: &str, variables: &BTreeMap<String, String>) -> bool {
+    variables
+        .keys()
+        .filter_map(|variable| variable.strip_suffix("_SERVICE_HOST"))
+        .filter_map(|service| name.strip_prefix(service))
+        .any(|suffix| suffix.starts_with("_SERVICE_") || suffix.starts_with("_PORT"))
 }
 
 fn is_section(key: &str) -> bool {

@@ -50,17 +50,6 @@ impl Setting {
         format!("FIREBREAK_{}", self.join_words('_').to_uppercase())
     }
 
-    /// Returns this setting under each of its deprecated keys.
-    pub fn aliases(&self) -> impl Iterator<Item = Self> {
-        let aliases = ALIASES.iter().filter(|(key, _)| *key == self.key);
-        aliases.map(|(_, key)| Self { key, ..*self })
-    }
-
-    /// Returns this setting under each key that is accepted for it, deprecated keys first.
-    pub(super) fn spellings(&self) -> impl Iterator<Item = Self> {
-        self.aliases().chain([*self])
-    }
-
     /// Returns the key in lower case, with its words joined by `separator`.
     fn join_words(&self, separator: char) -> String {
         let mut joined = String::new();
@@ -109,9 +98,6 @@ const MIN_STALENESS_SECONDS: u64 = 10;
 /// Standard environment variables, by setting key. The `FIREBREAK_*` variables take precedence.
 pub(super) const STANDARD_ENV_VARS: &[(&str, &str)] =
     &[("traces.endpoint", "OTEL_EXPORTER_OTLP_ENDPOINT")];
-
-/// Deprecated keys that are still accepted, by setting key.
-const ALIASES: &[(&str, &str)] = &[("clientCaFile", "clientAuthority")];
 
 /// All settings, in display order.
 pub const SETTINGS: &[Setting] = &[

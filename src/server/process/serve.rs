@@ -146,7 +146,7 @@ impl Server {
         deps.tasks.push(Box::pin(usage_task));
         let collector = config.traces.as_deref();
         deps.tasks.extend(collector.map(traces::start));
-        let serving_cert = Arc::new(ServingCert::new(config.client_authority.is_some()));
+        let serving_cert = Arc::new(ServingCert::new(config.client_ca_file.is_some()));
         let limits = ConnectionLimits::default();
         let tls = Some(Arc::clone(&serving_cert));
         let injector = Injector::new(deps.client.clone(), &config.accounts);
@@ -192,7 +192,7 @@ impl Server {
 
     /// Adds the tasks that keep the serving certificate and the client CA up to date.
     fn add_certificate_tasks(&mut self, config: &Config) {
-        if let Some(path) = &config.client_authority {
+        if let Some(path) = &config.client_ca_file {
             let serving_cert = Arc::clone(&self.serving_cert);
             let task = files::reload_client_ca(serving_cert, path.clone(), files::POLL_INTERVAL);
             self.deps.tasks.push(Box::pin(task));

@@ -87,8 +87,7 @@ fn expect(cluster: &TestCluster, user: &str, object: &Value, denial: Option<&str
 
 /// Runs a firebreak command as a user until its output has all of these parts.
 fn cli(cluster: &TestCluster, user: &str, command: &str, expected: &[&str]) {
-    let command =
-        format!("{command} --read-as={user} --kubeconfig={}", cluster.kubeconfig().display());
+    let command = format!("{command} --as={user} --kubeconfig={}", cluster.kubeconfig().display());
     soon(&command, || {
         let (_, out, err) = firebreak(&command.split(' ').collect::<Vec<_>>());
         let output = out + &err;

@@ -123,6 +123,15 @@ fn check_kubectl_plugin(cluster: &TestCluster) {
     assert!(out.contains("api-pod-kill is allowed"), "{out}");
 }
 
+/// Returns the flag with which a command line acts as `user`. Where `--as` names the author of the judged objects, it
+/// has another name.
+pub(crate) fn impersonation_flag(command: &str, user: &str) -> String {
+    match command.split(' ').next() {
+        Some("audit" | "check" | "exempt" | "review" | "rules") => format!("--read-as={user}"),
+        _ => format!("--as={user}"),
+    }
+}
+
 /// Checks `--read-as`: an administrator impersonates one user with read permissions and one
 /// without.
 fn check_impersonation(cluster: &TestCluster, world: &str) {

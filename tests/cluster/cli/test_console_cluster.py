@@ -117,7 +117,7 @@ def test_one_chaos_object_is_stopped_by_those_who_may(page: Page, console: str) 
     assert annotations("second") == annotations("typed") == {}
     assert run(*KUBECTL, "get", "emergencystops", "--output=name") == ""
 
-    team = ["ui", f"--kubeconfig={KUBECONFIG}", "--read-as=teammate", "--namespace=guarded"]
+    team = ["ui", f"--kubeconfig={KUBECONFIG}", "--as=teammate", "--namespace=guarded"]
     run(*KUBECTL, "create", "rolebinding", "teammate", "--clusterrole=firebreak-team-viewer", "--user=teammate")
     run(*KUBECTL, "create", "role", "stopper", "--verb=patch", "--resource=podchaos.chaos-mesh.org")
     try:
@@ -152,13 +152,13 @@ def test_emergency_stop_ends_the_chaos_until_it_is_released(page: Page, console:
 
 
 def test_user_sees_and_does_only_what_rbac_allows(page: Page) -> None:
-    with served("ui", f"--kubeconfig={KUBECONFIG}", "--read-as=onlooker") as link:
+    with served("ui", f"--kubeconfig={KUBECONFIG}", "--as=onlooker") as link:
         visit(page, link + "experiments")
         expect(page.get_by_text("Not allowed to read everything.")).to_be_visible()
         expect(page.get_by_text("Nothing to show yet")).to_be_visible()
     run(*KUBECTL, "create", "clusterrolebinding", "onlooker", "--clusterrole=firebreak-console", "--user=onlooker")
     try:
-        with served("ui", f"--kubeconfig={KUBECONFIG}", "--read-as=onlooker") as link:
+        with served("ui", f"--kubeconfig={KUBECONFIG}", "--as=onlooker") as link:
             visit(page, link + "experiments")
             expect(page.locator("#alerts").get_by_role("status")).to_have_count(0)
             expect(page.get_by_role("row", name="browsed")).to_be_visible()

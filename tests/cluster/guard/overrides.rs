@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use crate::cli::cli_reads::impersonation_flag;
 use crate::guard::deletions::{Fixture, subscribe};
 use crate::guard::maintenance::{POLICY, add_guarded_etcd};
 use crate::harness::{TestCluster, until, within};
@@ -14,7 +15,8 @@ const SECOND_MEMBER: &str = "delete pod/etcd-1";
 const DATA: &str = "delete statefulset/etcd";
 
 fn as_on_call(fixture: &Fixture<'_>, command: &str) -> String {
-    let arguments: Vec<&str> = command.split(' ').chain(["--read-as=pager"]).collect();
+    let user = impersonation_flag(command, "pager");
+    let arguments: Vec<&str> = command.split(' ').chain([user.as_str()]).collect();
     fixture.command(&arguments)
 }
 
@@ -162,7 +164,7 @@ fn check_data(fixture: &Fixture<'_>) {
     fixture.expect("ann", NAMESPACE, DATA, false);
     let name = created.split(' ').next().unwrap();
     expect_output(fixture, "status", "WAITS to admit");
-    let approval = fixture.command(&["approve", "--exemption", name, "--read-as=ben"]);
+    let approval = fixture.command(&["approve", "--exemption", name, "--as=ben"]);
     assert!(approval.contains("approved"), "{approval}");
     expect_output(fixture, "status", "approved by ben");
     fixture.expect("ann", NAMESPACE, DATA, true);

@@ -189,7 +189,7 @@ impl TestCluster {
         }
         if let Some(ca) = settings.client_ca {
             let ca_file = self.write_file("callers.crt", ca);
-            flags.push(flag("client-authority", &ca_file));
+            flags.push(flag("client-ca-file", &ca_file));
         }
         flags.extend(settings.flags.iter().map(|&it| it.to_owned()));
         flags

@@ -434,9 +434,9 @@ fn flags_set_the_limits_and_the_report_is_documented() {
         "run": "drill-1", "restoreSeconds": 42, "dataAgeSeconds": 300});
     let test = object("firebreak.dev/v1alpha1", "RestoreTest", &spec, &json!({}));
     let world = [percona(PXC), backup(PXC, LAST_NIGHT, Some(RECENTLY)), test];
-    assert_problem(&world, &["--max-age=8h", "--max-restore-test-age=8d"], None);
-    assert_problem(&world, &["--max-age=7h"], Some("BackupStale"));
-    assert_problem(&world, &["--max-restore-test-age=7d"], Some("RestoreTestStale"));
+    assert_problem(&world, &["--max-backup-age=8h", "--max-test-age=8d"], None);
+    assert_problem(&world, &["--max-backup-age=7h"], Some("BackupStale"));
+    assert_problem(&world, &["--max-test-age=7d"], Some("RestoreTestStale"));
     assert_problem(&plain(&json!({})), &[], Some("BackupUnknown"));
     assert_problem(&plain(&json!({})), &["--allow-unknown"], None);
     let text = run(&world, &[]).out;
@@ -447,7 +447,7 @@ fn flags_set_the_limits_and_the_report_is_documented() {
         assert_eq!(output.code, Some(2));
         assert!(output.err.contains(cause), "{}", output.err);
     }
-    let reports = [report(&world, &["--max-age=1h"]), report(&plain(&json!({})), &[])];
+    let reports = [report(&world, &["--max-backup-age=1h"]), report(&plain(&json!({})), &[])];
     assert_documented(
         "docs/reference/output-formats.md",
         "## `backups --format json`",

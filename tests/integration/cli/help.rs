@@ -14,6 +14,10 @@ const SCREEN_COLUMNS: usize = 100;
 /// A cluster that refuses every connection, so that an example which needs one ends at once.
 const CLOSED_SERVER: &str = "127.0.0.1:1";
 
+/// The commands that only serve the build, and that no help lists.
+const HIDDEN_COMMANDS: [&str; 6] =
+    ["crds", "man", "manifests webhooks", "manifests pods", "manifests data", "manifests backups"];
+
 fn help(arguments: &[&str]) -> String {
     let output = CommandOutput::from(firebreak_command(arguments).output().unwrap());
     assert_eq!(output.code, Some(0), "{}", output.describe());
@@ -46,6 +50,10 @@ fn short_helps() -> Vec<String> {
         helps.extend(listed(&own).iter().map(|inner| help(&[&command, inner, "-h"])));
         helps.push(own);
     }
+    for command in HIDDEN_COMMANDS {
+        let arguments: Vec<&str> = command.split(' ').chain(["-h"]).collect();
+        helps.push(help(&arguments));
+    }
     assert!(helps.len() > 50, "{}", helps.len());
     helps
 }
@@ -65,7 +73,9 @@ fn help_shows_a_dozen_commands_and_help_all_the_rest() {
     }
     let all = subcommands();
     assert_eq!(all[..12].join(" "), main);
-    assert!(all.len() > 36 && all.contains(&"hash-names".to_owned()), "{all:?}");
+    assert!(all.len() >= 36 && all.contains(&"hash-names".to_owned()), "{all:?}");
+    assert!(all.iter().all(|name| !HIDDEN_COMMANDS.contains(&name.as_str())), "{all:?}");
+    assert_eq!(listed(&help(&["manifests", "-h"])), ["rbac"]);
 }
 
 #[test]

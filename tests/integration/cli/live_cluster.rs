@@ -295,6 +295,19 @@ async fn read_as_is_independent_of_the_requesting_user() {
     assert_eq!(cluster.fake.callers(), ["auditor readers"]);
 }
 
+#[test]
+fn impersonation_needs_a_live_cluster() {
+    let dir = TempDir::with(&[("one.yaml", &pod_failure("a", "mode: one"))]);
+    let message =
+        "impersonating \"jane\" requires a live cluster, expected --context or --kubeconfig";
+
+    for (subcommand, flag) in [("check", "--read-as"), ("plan", "--as")] {
+        let ended = dir.run(&[subcommand, "one.yaml", flag, "jane"]);
+        assert_output(&ended, 2, &[message]);
+        assert_eq!(ended.out, "");
+    }
+}
+
 #[tokio::test(flavor = "multi_thread")]
 async fn context_flag_selects_named_or_current_context() {
     let cluster = start_cluster(&ledger_objects()).await;
@@ -332,10 +345,6 @@ async fn unreachable_cluster_exits_2_without_a_verdict() {
             &[
                 "--world cannot be combined with --context or --kubeconfig, expected only one cluster",
             ],
-        ),
-        (
-            &["--read-as", "jane"],
-            &["--read-as \"jane\" requires a live cluster, expected --context or --kubeconfig"],
         ),
     ];
     for (arguments, expected) in cases {

@@ -8,7 +8,7 @@ use firebreak::cluster::config::{
     render_effective,
 };
 
-use crate::support::command::TempDir;
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::source::{root, source};
 
 /// Reads a configuration from a file, environment variables and flags.
@@ -19,12 +19,10 @@ fn read_config(
 ) -> Result<Config, Vec<String>> {
     let flags: BTreeMap<&'static str, String> =
         flags.iter().map(|&(key, text)| (key, text.to_owned())).collect();
-    let env_var = |name: &str| {
-        let found = env_vars.iter().find(|(env_var, _)| *env_var == name);
-        found.map(|(_, text)| (*text).to_owned())
-    };
+    let variables: BTreeMap<String, String> =
+        env_vars.iter().map(|&(name, text)| (name.to_owned(), text.to_owned())).collect();
     let sources =
-        ConfigSources { file: Some(("config.yaml", file)), variable: &env_var, flags: &flags };
+        ConfigSources { file: Some(("config.yaml", file)), variables: &variables, flags: &flags };
     Config::read(&sources).map_err(|error| error.0)
 }
 
@@ -44,26 +42,56 @@ fn flag_overrides_env_var_which_overrides_file() {
 }
 
 #[test]
-fn client_ca_file_is_accepted_under_both_names() {
-    let path = |config: Result<Config, _>| config.unwrap().client_authority.unwrap();
-    for file in [
-        "clientCaFile: ca.pem",
-        "clientAuthority: ca.pem",
-        "clientCaFile: ca.pem\nclientAuthority: ca.pem",
-        "clientCaFile: ca.pem\nclientAuthority: ''",
-        "clientCaFile: ''\nclientAuthority: ca.pem",
+fn client_ca_file_is_read_from_each_source() {
+    let printed = TempDir::with(&[]).run(&["serve", "--print-config", "--client-ca-file=ca.pem"]);
+    for config in [
+        read_config("clientCaFile: ca.pem", &[], &[]),
+        read_config("", &[("FIREBREAK_CLIENT_CA_FILE", "ca.pem")], &[]),
+        read_config(&printed.out, &[], &[]),
     ] {
-        assert_eq!(path(read_config(file, &[], &[])), *"ca.pem", "{file}");
+        assert_eq!(config.unwrap().client_ca_file.unwrap(), *"ca.pem");
     }
-    for env_var in ["FIREBREAK_CLIENT_CA_FILE", "FIREBREAK_CLIENT_AUTHORITY"] {
-        assert_eq!(path(read_config("", &[(env_var, "ca.pem")], &[])), *"ca.pem");
+}
+
+/// A server that ignored this setting would accept every client.
+#[test]
+fn unknown_name_for_the_client_ca_is_refused_in_each_source() {
+    let dir = TempDir::with(&[("config.yaml", "clientAuthority: ca.pem")]);
+    let in_file = dir.run(&["serve", "--print-config", "--config=config.yaml"]);
+    let as_flag = dir.run(&["serve", "--print-config", "--client-authority=ca.pem"]);
+    let as_variable = firebreak_command(&["serve", "--print-config"])
+        .env("FIREBREAK_CLIENT_AUTHORITY", "ca.pem")
+        .output()
+        .unwrap();
+
+    for (output, message) in [
+        (in_file, "unknown setting \"clientAuthority\""),
+        (as_flag, "unexpected argument '--client-authority'"),
+        (
+            CommandOutput::from(as_variable),
+            "FIREBREAK_CLIENT_AUTHORITY: unknown setting, expected FIREBREAK_CLIENT_CA_FILE or",
+        ),
+    ] {
+        assert_eq!(output.code, Some(2), "{}", output.describe());
+        assert!(output.err.contains(message), "{}", output.describe());
     }
-    for flag in ["--client-ca-file", "--client-authority"] {
-        let printed = TempDir::with(&[]).run(&["serve", "--print-config", flag, "ca.pem"]);
-        assert_eq!(path(read_config(&printed.out, &[], &[])), *"ca.pem", "{flag}");
-    }
-    let error = config_errors("clientCaFile: a.pem\nclientAuthority: b.pem");
-    assert!(error.contains("clientCaFile is set to another value"), "{error}");
+}
+
+#[test]
+fn variables_of_services_and_scripts_are_no_settings() {
+    let variables = [
+        ("FIREBREAK_SERVICE_HOST", "10.96.0.7"),
+        ("FIREBREAK_PORT", "tcp://10.96.0.7:443"),
+        ("FIREBREAK_OPS_SERVICE_HOST", "10.96.0.8"),
+        ("FIREBREAK_OPS_SERVICE_PORT_HTTP", "9080"),
+        ("FIREBREAK_OPS_PORT_9080_TCP_ADDR", "10.96.0.8"),
+        ("FIREBREAK_VERSION", "1"),
+        ("LOG_COLOR", "never"),
+    ];
+    assert_eq!(read_config("", &variables, &[]).unwrap(), read_config("", &[], &[]).unwrap());
+
+    let without_service = read_config("", &[("FIREBREAK_OPS_PORT", "9080")], &[]).unwrap_err();
+    assert_eq!(without_service, ["FIREBREAK_OPS_PORT: unknown setting, expected FIREBREAK_OPS"]);
 }
 
 #[test]
@@ -185,7 +213,8 @@ fn printed_config_round_trips() {
     let expected =
         read_config("accounts: {operators: [ours]}\nlog: {format: Text}", &[], &[]).unwrap();
     assert_eq!(reread, expected);
-    let sources = ConfigSources { file: None, variable: &|_| None, flags: &BTreeMap::new() };
+    let sources =
+        ConfigSources { file: None, variables: &BTreeMap::new(), flags: &BTreeMap::new() };
     assert_eq!(render_effective(&sources).matches("# default\n").count(), SETTINGS.len());
 }
 
@@ -205,15 +234,7 @@ fn configuration_reference_is_up_to_date() {
     let page = source("docs/reference/configuration.md").text;
     let (before, _) =
         page.split_once("\n| key | ").expect("the page should contain the settings table");
-    let aliases = SETTINGS.iter().flat_map(|setting| {
-        setting.aliases().map(|it| {
-            let flag = it.flag();
-            let env_var = it.env_var();
-            let meaning = format!("Deprecated alias of `{}`.", setting.key);
-            format!("| `{}` | `--{flag}` | `{env_var}` | | | {meaning} |", it.key)
-        })
-    });
-    let rows: Vec<String> = SETTINGS.iter().map(row).chain(aliases).collect();
+    let rows: Vec<String> = SETTINGS.iter().map(row).collect();
     let table = format!(
         "| key | flag | variable | accepts | default | meaning |\n|---|---|---|---|---|---|\n{}\n",
         rows.join("\n")

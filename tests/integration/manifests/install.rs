@@ -320,7 +320,8 @@ fn webhook_port_is_routed_to_the_listener() {
     }
     let ports = pod["spec"]["containers"][0]["ports"].as_array().unwrap();
     let port = ports.iter().find(|it| it["name"] == "webhook").unwrap();
-    let no_overrides = ConfigSources { file: None, variable: &|_| None, flags: &BTreeMap::new() };
+    let no_overrides =
+        ConfigSources { file: None, variables: &BTreeMap::new(), flags: &BTreeMap::new() };
     let default = Config::read(&no_overrides).unwrap().listen.port();
     assert_eq!(port["containerPort"], default);
     // The API server usually does not run in a pod, so the rule cannot restrict the source.
@@ -368,7 +369,7 @@ fn load_config(path: &str) -> Config {
     let config = documents(path).remove(0);
     let sources = ConfigSources {
         file: Some((path, as_string(&config["data"]["config.yaml"]))),
-        variable: &|_| None,
+        variables: &BTreeMap::new(),
         flags: &BTreeMap::new(),
     };
     Config::read(&sources).unwrap()

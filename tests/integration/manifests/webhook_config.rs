@@ -28,12 +28,12 @@ const GENERATED: &[(&str, ManifestPart)] = &[
     ("manifests/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
     ("manifests/chart/files/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
     ("manifests/chart/files/backups-1.28.yaml", ManifestPart::Backups(WITHOUT_CONDITIONS)),
-    ("overlays/components/guard-pods/pods.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
+    ("overlays/components/guard-pods/pods.yaml", ManifestPart::Pods(WITH_CONDITIONS)),
     ("manifests/chart/files/rbac.yaml", ManifestPart::Rbac),
     ("manifests/chart/files/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
     ("manifests/chart/files/webhooks-1.28.yaml", ManifestPart::Webhooks(WITHOUT_CONDITIONS)),
-    ("manifests/chart/files/deletions.yaml", ManifestPart::Deletions(WITH_CONDITIONS)),
-    ("manifests/chart/files/deletions-1.28.yaml", ManifestPart::Deletions(WITHOUT_CONDITIONS)),
+    ("manifests/chart/files/deletions.yaml", ManifestPart::Pods(WITH_CONDITIONS)),
+    ("manifests/chart/files/deletions-1.28.yaml", ManifestPart::Pods(WITHOUT_CONDITIONS)),
 ];
 
 const WITH_CONDITIONS: CompatibilityArgs = CompatibilityArgs { without_conditions: false };

@@ -123,7 +123,7 @@ impl Drop for Leader {
 fn start_leader(api: &FakeApi, source: &Arc<FakeViewSource>, interval: &str) -> Leader {
     let sources = ConfigSources {
         file: None,
-        variable: &|_| None,
+        variables: &BTreeMap::new(),
         flags: &BTreeMap::from([("audit", interval.to_owned())]),
     };
     let config = Config::read(&sources).unwrap();

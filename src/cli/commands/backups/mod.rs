@@ -52,11 +52,11 @@ pub(crate) struct BackupsArgs {
     #[arg(long, requires_all = ["volumes", "name"])]
     include_only_copy: bool,
     /// Maximum age of the latest backup
-    #[arg(long = "max-backup-age", alias = "max-age", value_name = "DURATION", value_parser = parse_own_duration, default_value = "26h")]
+    #[arg(long = "max-backup-age", value_name = "DURATION", value_parser = parse_own_duration, default_value = "26h")]
     max_age: Duration,
     /// Maximum time since a restore drill last passed. By default, none is required
     #[arg(long, value_name = "DURATION", value_parser = parse_own_duration)]
-    max_restore_test_age: Option<Duration>,
+    max_test_age: Option<Duration>,
     /// Require point-in-time recovery. By default, it is a problem only if it is enabled and does
     /// not work
     #[arg(long)]
@@ -151,7 +151,7 @@ impl BackupsArgs {
     fn rule(&self) -> BackupRule {
         BackupRule {
             max_age: Some(DurationString(self.max_age)),
-            max_restore_test_age: self.max_restore_test_age.map(DurationString),
+            max_restore_test_age: self.max_test_age.map(DurationString),
             require_point_in_time: self.require_point_in_time,
             max_archive_lag: self.max_archive_lag.map(DurationString),
             on_unknown: if self.allow_unknown { OnUnknown::Allow } else { OnUnknown::Deny },

@@ -232,7 +232,7 @@ async fn read_config(client: &Client, namespace: &str) -> Option<Value> {
 }
 
 fn accepts_any_caller(config: &Value) -> bool {
-    config["clientCaFile"].is_null() && config["clientAuthority"].is_null()
+    config["clientCaFile"].is_null()
 }
 
 fn accounts(config: &Value) -> Accounts {

@@ -128,7 +128,6 @@ pub(crate) struct RisksArgs {
 pub(crate) enum RisksFormat {
     #[default]
     Text,
-    #[value(alias = "table")]
     Wide,
     Json,
     Sarif,

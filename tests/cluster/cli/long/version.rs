@@ -32,7 +32,7 @@ pub(crate) fn server_version_follows_the_installation(cluster: &TestCluster) {
         let mut guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
         guarded.wait_synced();
         expect(cluster, &[], &format!("Server Version: {VERSION}\n"));
-        expect(cluster, &["--read-as=nobody"], "unknown, because you may not");
+        expect(cluster, &["--as=nobody"], "unknown, because you may not");
 
         // The version is the webhook's own, whatever the tag of the image says.
         let labels = json!({"app.kubernetes.io/name": "firebreak"});

@@ -5,7 +5,7 @@ use std::net::TcpStream;
 
 use serde_json::{Value, json};
 
-use crate::cli::cli_reads::firebreak;
+use crate::cli::cli_reads::{firebreak, impersonation_flag};
 use crate::harness::access::write_file;
 use crate::harness::nodes::stateful_set;
 use crate::harness::{self, Process, TestCluster, until};
@@ -162,19 +162,19 @@ impl<'a> Teams<'a> {
     }
 
     /// Returns the flags that act as `user`, in a context whose namespace is the team's.
-    fn flags(&self, user: &str) -> [String; 2] {
+    fn flags(&self, user: &str, command: &str) -> [String; 2] {
         let cluster = self.0.cluster();
         let mut config: Value =
             serde_json::from_slice(&std::fs::read(cluster.kubeconfig()).unwrap()).unwrap();
         config["contexts"][0]["context"]["namespace"] = json!(OWN);
         let path = cluster.dir().join("team.kubeconfig");
         std::fs::write(&path, config.to_string()).unwrap();
-        [format!("--kubeconfig={}", path.display()), format!("--read-as={user}")]
+        [format!("--kubeconfig={}", path.display()), impersonation_flag(command, user)]
     }
 
     /// Runs a firebreak command until it prints `expected`. Asserts its exit code, and returns its output.
     fn run(&self, user: &str, command: &str, code: i32, expected: &str) -> String {
-        let [config, user] = self.flags(user);
+        let [config, user] = self.flags(user, command);
         let arguments = [words(command), vec![config.as_str(), user.as_str()]].concat();
         until(command, || {
             let (actual, out, err) = firebreak(&arguments);
@@ -185,7 +185,7 @@ impl<'a> Teams<'a> {
     }
 
     fn console(&self, user: &str) -> Process {
-        let arguments = ["ui".to_owned()].into_iter().chain(self.flags(user));
+        let arguments = ["ui".to_owned()].into_iter().chain(self.flags(user, "ui"));
         Process::start(
             &format!("console-{user}"),
             self.0.cluster().dir(),
