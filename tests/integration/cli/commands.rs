@@ -260,7 +260,7 @@ fn rules_eval_evaluates_an_expression() {
     for (expression, expected) in valid {
         assert_output(&eval(expression, &now), 0, &[expected]);
     }
-    let world = ["--world", "world.yaml", "--user", "sre", "--group", "dba"];
+    let world = ["--world", "world.yaml", "--as", "sre", "--as-group", "dba"];
     assert_output(&eval("namespaceObject.metadata.labels.team", &world), 0, &["\"ledger\""]);
     assert_output(&eval("request.userInfo", &world), 0, &["\"sre\"", "\"dba\""]);
     assert_output(&eval("blast.hits", &world), 0, &["0"]);

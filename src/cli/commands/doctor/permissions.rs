@@ -355,7 +355,7 @@ mod tests {
             egress(&observed, &observed.cluster.inventory()).is_some()
         };
         let network = documents(include_str!("../../../../manifests/network.yaml"));
-        let runs = documents(include_str!("../../../../overlays/components/runs/runs.yaml"));
+        let runs = documents(include_str!("../../../../manifests/chart/files/runs.yaml"));
         assert!(is_blocked(network.clone()));
         assert!(!is_blocked([network, runs].concat()));
         assert!(!is_blocked(Vec::new()));
