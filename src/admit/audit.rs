@@ -11,7 +11,7 @@ use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::guard::judge::{self, Verdict, partition_owned, without_status};
-use crate::guard::policy::{Enforcement, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, PolicySet, Reason, Violation};
 use crate::model::inventory::{Group, GroupId, Inventory, is_audited, may_inject};
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
@@ -107,7 +107,7 @@ impl AuditContext<'_> {
         };
         if !is_experiment && user.name.is_empty() && user.groups.is_empty() {
             let mut violations = std::mem::take(&mut verdict.violations);
-            violations.retain(|violation| violation.code() != ReasonCode::AccountDenied);
+            violations.retain(|violation| violation.reason != Reason::AccountDenied);
             verdict.set_violations(violations);
         }
         // The assessment is large and no longer needed.

@@ -18,7 +18,7 @@ use crate::chaos::ReferencedObjects;
 use crate::guard::judge::{
     ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations,
 };
-use crate::guard::policy::{Enforcement, ReasonCode, Violation, consent_remedy};
+use crate::guard::policy::{Enforcement, Reason, Violation, consent_remedy};
 use crate::run::logins;
 use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
@@ -103,7 +103,7 @@ fn consent_denial(context: Context<'_>, request: &Request, object: &Object) -> O
         consent_remedy(target, source)
     );
     is_rewritten(object, request.old_object.as_ref(), "suspend")
-        .then(|| deny_always(request, ReasonCode::AccountDenied, "spec", &cause))
+        .then(|| deny_always(request, Reason::AccountDenied, "spec", &cause))
 }
 
 fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
@@ -146,7 +146,7 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
         .run_without_target()
         .into_iter()
         .flat_map(|run| run.violations)
-        .filter(|violation| violation.code().traits().depends_on == DependsOn::Request)
+        .filter(|violation| violation.reason.traits().depends_on == DependsOn::Request)
         .map(|violation| locate(violation, runs.sanctioned, false));
     Ruling {
         verdict: Verdict {
@@ -164,8 +164,7 @@ fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<Strin
     // The ServiceAccount of the runs is only assumed, and a transient failure says nothing about them.
     let denials =
         merged.iter().flat_map(|verdict| verdict.enforced(Enforcement::Deny)).filter(|denial| {
-            denial.code() != ReasonCode::AccountDenied
-                && !ReasonCode::TRANSIENT.contains(&denial.code())
+            denial.reason != Reason::AccountDenied && !Reason::TRANSIENT.contains(&denial.reason)
         });
     merge_violations(denials)
         .iter()
@@ -196,7 +195,7 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
             (worst, is_first) = (run, false);
         }
     })?;
-    violations.sort_by_key(|violation| violation.code().report_order());
+    violations.sort_by_key(|violation| violation.reason.report_order());
     worst.subject = request.target.clone();
     // It would change the pinned object, not the experiment.
     worst.suggestion = None;
@@ -210,8 +209,7 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
 /// Points a violation of a run at the field of the experiment that resolves it. `is_alone` says that the primary which it
 /// hits is the only member.
 fn locate(mut violation: Violation, sanctioned: &CompiledExperiment, is_alone: bool) -> Violation {
-    let is_about_role =
-        [ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew].contains(&violation.code());
+    let is_about_role = [Reason::PrimaryAtRisk, Reason::StandbysTooFew].contains(&violation.reason);
     if is_about_role && is_alone {
         "spec.targets".clone_into(&mut violation.field);
         "the database has no standby to hit or to promote: add one first"
@@ -219,7 +217,7 @@ fn locate(mut violation: Violation, sanctioned: &CompiledExperiment, is_alone: b
     } else if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
         "spec.targets".clone_into(&mut violation.field);
         "set it to Replicas".clone_into(&mut violation.remedy);
-        if violation.code() == ReasonCode::PrimaryAtRisk {
+        if violation.reason == Reason::PrimaryAtRisk {
             violation.remedy += ", or allow sanctioned failovers with limits.database.primaryInRuns: WithHealthyStandby in that policy";
         }
     } else if sanctioned.spec.native.is_none() && !violation.field.is_empty() {

@@ -15,7 +15,7 @@ use crate::base::request::{Operation, Request, User};
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::guard::deletion::{self, CRD, HOUSEKEEPERS, annotate, is_scratch, name_list};
 use crate::guard::judge::{Verdict, truncate_warning};
-use crate::guard::policy::{Policy, PolicySet, ReasonCode, UPDATES_LIMIT, Violation};
+use crate::guard::policy::{Policy, PolicySet, Reason, UPDATES_LIMIT, Violation};
 use crate::model::inventory::Group;
 
 /// Number of databases that a record names for each guard.
@@ -168,7 +168,7 @@ impl GuardRemoval {
                     "first bring them back or free them, as `firebreak backups --volumes` shows; or if you mean it, confirm that and retry\n  {}",
                     annotate(request, &format!("{CONFIRM}=records"))
                 ),
-                ..Violation::new(ReasonCode::DeletionUnconfirmed)
+                ..Violation::new(Reason::DeletionUnconfirmed)
             });
         }
         Verdict {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::base::request::Request;
 use crate::guard::judge::{Verdict, policy_independent};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::Inventory;
 
 /// Annotation that makes the webhook deny a dry run.
@@ -32,7 +32,7 @@ pub(crate) fn verdict(
         }
     }
     let message = format!("{RESPONSE} (firebreak {})", env!("CARGO_PKG_VERSION"));
-    let violation = policy_independent(ReasonCode::Unreadable, &message);
+    let violation = policy_independent(Reason::Unreadable, &message);
     Some(Verdict::of(request, vec![violation]))
 }
 

@@ -13,7 +13,7 @@ use crate::api::reason_traits::DependsOn;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::guard::judge::{Verdict, applied_policies, judge, judge_without_object};
-use crate::guard::policy::{PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{PolicySet, Reason, Violation};
 use crate::model::inventory::Inventory;
 use crate::run::native;
 use crate::run::observed::TargetingError;
@@ -28,10 +28,9 @@ const NO_TEMPLATE: &str = "the experiment has no chaos object";
 /// own backup is judged after that.
 pub(super) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExperiment) -> bool {
     let takes_backup = sanctioned.spec.backup.before != PreRunBackup::Never;
-    let is_about_backup =
-        [ReasonCode::BackupStale, ReasonCode::BackupUnknown].contains(&violation.code());
+    let is_about_backup = [Reason::BackupStale, Reason::BackupUnknown].contains(&violation.reason);
     // The schedules of an experiment determine when it runs, not the time of the preview.
-    let is_about_time = violation.code().traits().depends_on == DependsOn::Time;
+    let is_about_time = violation.reason.traits().depends_on == DependsOn::Time;
     !(is_about_time || takes_backup && is_about_backup)
 }
 
@@ -131,7 +130,7 @@ impl PreviewContext<'_> {
         };
         let (mut verdict, _) = self.judge_native_run(native, &[placeholder])?;
         // The intensity of a native fault depends on the size of the node.
-        verdict.violations.retain(|it| it.code() != ReasonCode::IntensityExceeded);
+        verdict.violations.retain(|it| it.reason != Reason::IntensityExceeded);
         Ok(verdict)
     }
 

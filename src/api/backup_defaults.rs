@@ -149,7 +149,6 @@ pub struct StorageSpec {
 /// An S3-compatible bucket.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = crate::api::common::added::add_to_s3)]
 pub struct S3Spec {
     /// Name of the bucket.
     #[schemars(length(min = 1, max = 63))]
@@ -171,6 +170,11 @@ pub struct S3Spec {
     /// namespace of the database.
     #[schemars(length(min = 1, max = 253))]
     pub credentials_secret: String,
+    /// Key of `credentialsSecret` with the PEM bundle of the CAs to trust for the endpoint, such as
+    /// `ca.crt`. Defaults to the public CAs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 253), regex(pattern = r"^[A-Za-z0-9._-]+$"))]
+    pub ca_key: Option<String>,
     /// Whether to verify the TLS certificate of the endpoint. Defaults to true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub verify_tls: Option<bool>,

@@ -29,7 +29,7 @@ pub fn all_crds() -> Vec<CustomResourceDefinition> {
     all.push(tidied(experiment::ExperimentRun::crd()));
     all.push(tidied(stop::EmergencyStop::crd()));
     all.push(tidied(profile::DatabaseProfile::crd()));
-    all.push(tidied(restore_test::crd()));
+    all.push(tidied(restore_test::RestoreTest::crd()));
     all.push(tidied(history::HistoryPage::crd()));
     all.push(tidied(notification::NotificationRoute::crd()));
     all.push(tidied(experiment::suite::ExperimentSuite::crd()));

@@ -3,10 +3,8 @@
 use std::collections::BTreeMap;
 
 use kube::CustomResource;
-use schemars::generate::SchemaSettings;
-use schemars::{JsonSchema, Schema};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use super::common::condition::Condition;
 use super::policy::{Selector, SelectorRequirement};
@@ -29,7 +27,6 @@ use super::policy::{Selector, SelectorRequirement};
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = add_fields::<AddedProfileFields>)]
 pub struct DatabaseProfileSpec {
     /// Selects the pods that vote or hold data. Required unless the profile is disabled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -89,6 +86,48 @@ pub struct DatabaseProfileSpec {
     /// Turns off this profile, and the shipped profile of the same name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub disabled: Option<bool>,
+    /// Conditions of which a pod must meet one to be a member, in addition to matching `members`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 8))]
+    pub require_one_of: Vec<MemberRequirementSpec>,
+    /// Name of a Helm chart. Its StatefulSets match `members` under any `nameOverride`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 63))]
+    pub chart: Option<String>,
+    /// CEL expression for the name of the database that this one is a part of, or `''`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub part_of: Option<String>,
+    /// CEL expression that is true if every member takes writes, so that `leader` does not apply.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub multi_primary: Option<String>,
+    /// Selects the members that do not serve even if they are Ready.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub down: Option<MemberSelectorSpec>,
+    /// CEL expression for the number of standbys that must confirm a commit, or `null` if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub synchronous: Option<String>,
+    /// Kinds whose objects in the database's namespace expressions read as `related`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 8))]
+    pub related: Vec<RelatedKindSpec>,
+    /// Names of the volume claim templates that hold the data, in addition to `dataVolume`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 32))]
+    pub data_volumes: Vec<String>,
+    /// Facts that the profile relies on and cannot read. Verdicts state them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 8))]
+    pub assumptions: Vec<AssumptionSpec>,
+    /// Named values that expressions, and later variables, read as `variables.NAME`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 32))]
+    pub variables: Vec<ProfileVariableSpec>,
+    /// Selects the pods of the operator, in any namespace, if no standby is promoted without it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub failover_by: Option<Selector>,
+    /// How its members start again after all have stopped. Without a rule, `undelete` starts no member of several.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub start_rule: Option<ProfileStartRule>,
 }
 
 /// Selects members of a database. All fields must match.
@@ -124,7 +163,6 @@ pub struct LeaderSpec {
 /// `expression`.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = add_fields::<AddedRuleFields>)]
 pub struct QuorumRuleSpec {
     /// Plural noun for the voters in messages, such as `controllers`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -145,12 +183,18 @@ pub struct QuorumRuleSpec {
     /// CEL expression for the number of voters that must remain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub expression: Option<String>,
+    /// CEL expression that is true if the rule applies. By default, it always does.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub when: Option<String>,
+    /// CEL expression for the failure domain of `pod`, such as `pod.zone`. The rule then counts the
+    /// domains in which every voter remains.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub count_by: Option<String>,
 }
 
 /// A kind of namespaced custom resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = add_fields::<AddedResourceFields>)]
 pub struct ProfileResourceSpec {
     /// API group, without a version.
     #[schemars(length(min = 1, max = 253))]
@@ -165,6 +209,11 @@ pub struct ProfileResourceSpec {
     /// Whether a pod is a member only if a resource of this kind owns it or its workload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub owns_members: Option<bool>,
+    /// Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+    /// it is taken from the cluster's roles.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 63))]
+    pub plural: Option<String>,
 }
 
 /// Observed state of a DatabaseProfile.
@@ -183,134 +232,68 @@ pub struct DatabaseProfileStatus {
     pub conditions: Vec<Condition>,
 }
 
-/// Fields of the spec that the public struct lacks, because callers construct it.
-#[derive(Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct AddedProfileFields {
-    /// Conditions of which a pod must meet one to be a member, in addition to matching `members`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 8))]
-    require_one_of: Vec<MemberRequirementSpec>,
-    /// Name of a Helm chart. Its StatefulSets match `members` under any `nameOverride`.
-    #[schemars(length(min = 1, max = 63))]
-    chart: Option<String>,
-    /// CEL expression for the name of the database that this one is a part of, or `''`.
-    part_of: Option<String>,
-    /// CEL expression that is true if every member takes writes, so that `leader` does not apply.
-    multi_primary: Option<String>,
-    /// Selects the members that do not serve even if they are Ready.
-    down: Option<MemberSelectorSpec>,
-    /// CEL expression for the number of standbys that must confirm a commit, or `null` if unknown.
-    synchronous: Option<String>,
-    /// Kinds whose objects in the database's namespace expressions read as `related`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 8))]
-    related: Vec<RelatedKindSpec>,
-    /// Names of the volume claim templates that hold the data, in addition to `dataVolume`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 32))]
-    data_volumes: Vec<String>,
-    /// Facts that the profile relies on and cannot read. Verdicts state them.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 8))]
-    assumptions: Vec<AssumptionSpec>,
-    /// Named values that expressions, and later variables, read as `variables.NAME`.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    #[schemars(length(max = 32))]
-    variables: Vec<ProfileVariableSpec>,
-    /// Selects the pods of the operator, in any namespace, if no standby is promoted without it.
-    failover_by: Option<Selector>,
-    /// How its members start again after all have stopped. Without a rule, `undelete` starts no member of several.
-    start_rule: Option<ProfileStartRule>,
-}
-
 /// `Together` if the members find the newest data by themselves. `PrimaryFirst` if the first one to start leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub(crate) enum ProfileStartRule {
+pub enum ProfileStartRule {
     Together,
     PrimaryFirst,
 }
 
 /// A named value.
-#[derive(Serialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct ProfileVariableSpec {
+pub struct ProfileVariableSpec {
     /// Its name, a CEL identifier.
     #[schemars(length(min = 1, max = 63))]
-    name: String,
+    pub name: String,
     /// CEL expression for its value. It may read whatever the expressions that use it may.
-    expression: String,
-}
-
-/// Fields of a quorum rule that the public struct lacks.
-#[derive(Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct AddedRuleFields {
-    /// CEL expression that is true if the rule applies. By default, it always does.
-    when: Option<String>,
-    /// CEL expression for the failure domain of `pod`, such as `pod.zone`. The rule then counts the
-    /// domains in which every voter remains.
-    count_by: Option<String>,
-}
-
-/// Fields of a kind of custom resource that the public struct lacks.
-#[derive(Serialize, JsonSchema)]
-#[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct AddedResourceFields {
-    /// Plural name of the CRD, by which the permissions of its operator are looked up. By default,
-    /// it is taken from the cluster's roles.
-    #[schemars(length(min = 1, max = 63))]
-    plural: Option<String>,
+    pub expression: String,
 }
 
 /// A condition on a member. All fields must match.
-#[derive(Serialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct MemberRequirementSpec {
+pub struct MemberRequirementSpec {
     /// Kind that owns the pod or its workload, such as `StatefulSet` or `Tenant.minio.min.io`.
-    owner: Option<String>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub owner: Option<String>,
     /// Requires a PersistentVolumeClaim.
-    volume: Option<bool>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub volume: Option<bool>,
     /// Labels and their required values.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    match_labels: BTreeMap<String, String>,
+    pub match_labels: BTreeMap<String, String>,
     /// Label selector requirements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
-    match_expressions: Vec<SelectorRequirement>,
+    pub match_expressions: Vec<SelectorRequirement>,
 }
 
 /// A kind of namespaced custom resource.
-#[derive(Serialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = add_fields::<AddedResourceFields>)]
-struct RelatedKindSpec {
+pub struct RelatedKindSpec {
     /// API group, without a version.
     #[schemars(length(min = 1, max = 253))]
-    group: String,
+    pub group: String,
     /// Kind.
     #[schemars(length(min = 1, max = 63))]
-    kind: String,
+    pub kind: String,
+    /// Plural name of the CRD, by which the permissions of its operator are looked up. By default,
+    /// it is taken from the cluster's roles.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 63))]
+    pub plural: Option<String>,
 }
 
 /// A fact that a profile relies on and cannot read.
-#[derive(Serialize, JsonSchema)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-struct AssumptionSpec {
+pub struct AssumptionSpec {
     /// Clause that follows "on the assumption that", such as `every topic has three replicas`.
     #[schemars(length(min = 1, max = 160))]
-    text: String,
+    pub text: String,
     /// CEL expression that is true if the assumption is made. By default, it always is.
-    when: Option<String>,
-}
-
-/// Adds the properties of `T` to a schema.
-fn add_fields<T: JsonSchema>(schema: &mut Schema) {
-    let settings = SchemaSettings::openapi3().with(|settings| settings.inline_subschemas = true);
-    let added = T::json_schema(&mut settings.into_generator()).remove("properties");
-    if let (Some(Value::Object(properties)), Some(Value::Object(added))) =
-        (schema.get_mut("properties"), added)
-    {
-        properties.extend(added);
-    }
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub when: Option<String>,
 }

@@ -43,7 +43,6 @@ pub struct EmergencyStopSpec {
 /// Scope of an EmergencyStop. An experiment must match both fields.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = add_to_scope)]
 pub struct ScopeSpec {
     /// Selects experiments that hit pods in these namespaces: a list of names, or a label selector.
     /// If it is unset or invalid, all namespaces are selected.
@@ -54,11 +53,14 @@ pub struct ScopeSpec {
     /// Selects experiments that hit this database or workload. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub database: Option<SubjectSpec>,
+    /// Selects one chaos object, with its parent and siblings, in place of the other fields.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub object: Option<ObjectScope>,
 }
 
-/// Selects one chaos object, with its parent and siblings, in place of the other fields.
+/// One chaos object.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct ObjectScope {
+pub struct ObjectScope {
     /// Kind and API group, such as `PodChaos.chaos-mesh.org`.
     pub(crate) kind: String,
     /// Namespace, unless the kind is cluster-scoped.
@@ -71,11 +73,6 @@ pub(crate) struct ObjectScope {
     /// for a pod in which a fault outlasts its stop.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) resume: bool,
-}
-
-/// Callers construct a [`ScopeSpec`], so it cannot have this field itself.
-fn add_to_scope(schema: &mut schemars::Schema) {
-    crate::api::common::added::add::<ObjectScope>(schema, "/object");
 }
 
 /// Observed state of an EmergencyStop.

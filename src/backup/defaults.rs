@@ -13,7 +13,6 @@ use serde_json::{Map, Value, json};
 use super::dialect::Dialect;
 use super::validate::validate_spec;
 use crate::api::backup_defaults::BackupDefaultsSpec;
-use crate::api::common::added::{CA_KEY, CaKey};
 use crate::api::policy::GROUP;
 use crate::base::object::{Field, Object, ObjectRef, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
@@ -45,8 +44,6 @@ pub struct CompiledDefaults {
     pub generation: i64,
     /// Spec of the object.
     pub spec: BackupDefaultsSpec,
-    /// Value of `storage.s3.caKey`, which the spec's struct lacks.
-    pub(crate) ca_key: Option<String>,
     created: Option<Timestamp>,
     namespaces: LabelSelector,
     kinds: Vec<KindSelector>,
@@ -225,7 +222,6 @@ impl CompiledDefaults {
         let kinds = parse_kinds(&applies.get("databases"), &mut problems);
         let dialects: Vec<&Dialect> = kinds.iter().filter_map(|kinds| kinds.dialect()).collect();
         problems.extend(validate_spec(&object.spec(), &spec, &dialects));
-        let ca_key: Option<CaKey> = policy::read_added(object, CA_KEY, &mut problems);
         let namespaces = read_namespaces(&applies.get("namespaces"));
         let namespaces = namespaces.map_err(|errors| problems.extend(errors));
         let Some(namespaces) = namespaces.ok().filter(|_| problems.is_empty()) else {
@@ -234,7 +230,6 @@ impl CompiledDefaults {
         Ok(Self {
             name: object.reference().name.clone(),
             generation: object.generation().unwrap_or(0),
-            ca_key: ca_key.map(|key| key.0),
             created: creation_time(object),
             namespaces,
             kinds,
@@ -263,15 +258,20 @@ impl CompiledDefaults {
         self.kinds.contains(&KindSelector::All)
     }
 
+    /// Returns the key of the storage's private CA in its Secret.
+    pub(crate) fn ca_key(&self) -> Option<&str> {
+        self.spec.storage.s3.ca_key.as_deref()
+    }
+
     /// Returns the Secret and the key of the storage's private CA, as operators refer to them.
     pub(crate) fn ca_selector(&self) -> Option<Value> {
-        let key = self.ca_key.as_ref()?;
+        let key = self.ca_key()?;
         Some(json!({"name": self.spec.storage.s3.credentials_secret, "key": key}))
     }
 
     /// Returns the key of the storage's private CA, if this Secret must have it.
     pub(super) fn ca_key_in(&self, secret: &str) -> Option<&str> {
-        self.ca_key.as_deref().filter(|_| secret == self.spec.storage.s3.credentials_secret)
+        self.ca_key().filter(|_| secret == self.spec.storage.s3.credentials_secret)
     }
 
     /// Returns the API group and kind of each database that `appliesTo` lists by name.

@@ -1,7 +1,6 @@
 //! Warns of native faults that will fail or prove nothing, for a cause that is known beforehand.
 
 use super::target;
-use crate::api::experiment::clients::ClientFields;
 use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, TargetRole};
 use crate::base::calendar::format_duration;
 use crate::base::object::Object;
@@ -24,7 +23,7 @@ pub(crate) fn warning(
     let shutdown = DatabaseOperator::of_resource(resource)?.settings.smart_shutdown.as_ref()?;
     let timeout = shutdown.timeout(Some(resource));
     let refusal = deletion.grace.map_or(timeout, |grace| grace.0.min(timeout));
-    let objective = ClientFields::of(&experiment.value()["spec"]).objectives.max_downtime?.0;
+    let objective = spec.objectives?.max_downtime?.0;
     (refusal >= objective).then(|| format!(
         "runs will miss the objective of {} if a client holds a connection, because {group} then refuses new ones for {}; lower its {}",
         format_duration(objective), format_duration(refusal), shutdown.field

@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use super::plan::Plan;
 use crate::api::common::values::DurationString;
-use crate::api::experiment::clients::ClientFields;
 use crate::api::experiment::probe::SqlProbeMode;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 
@@ -12,9 +11,11 @@ use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 const DEFAULT_OUTAGE_LIMIT: Duration = Duration::from_secs(15);
 
 /// Lets the evidence probe fail until recovery, and lets the objective for downtime decide on an outage that it allows.
-pub(crate) fn widen(spec: &mut SanctionedExperimentSpec, plan: &mut Plan, fields: &ClientFields) {
-    let SanctionedExperimentSpec { safety, recovery, .. } = spec;
-    let allowed = fields.objectives.max_downtime.map_or(Duration::ZERO, |limit| limit.0);
+pub(crate) fn widen(spec: &mut SanctionedExperimentSpec, plan: &mut Plan) {
+    let SanctionedExperimentSpec { safety, recovery, objectives, evidence_probe, .. } = spec;
+    let allowed = objectives
+        .and_then(|objectives| objectives.max_downtime)
+        .map_or(Duration::ZERO, |limit| limit.0);
     if safety.max_no_primary.is_none() {
         plan.max_no_primary = plan.max_no_primary.max(allowed);
     }
@@ -22,7 +23,7 @@ pub(crate) fn widen(spec: &mut SanctionedExperimentSpec, plan: &mut Plan, fields
         // A lasting fault needs something that aborts it. For writes, that is `maxNoPrimary`.
         let is_bounded = plan.lasts.is_none()
             || probe.sql.iter().any(|sql| sql.mode == SqlProbeMode::WriteThenRead);
-        if fields.evidence_probe.as_ref() == Some(&probe.name) {
+        if evidence_probe.as_ref() == Some(&probe.name) {
             probe.max_failed_percent = Some(100);
             if let Some(query) = &mut probe.prometheus {
                 query.lasting = Some(DurationString(plan.max_duration()));
@@ -60,11 +61,11 @@ mod tests {
                 {"name": "shop", "http": {"url": "http://shop"}},
                 {"name": "strict", "maxFailedPercent": 5, "sql": {}},
                 {"name": "calm", "exec": {"command": ["true"]}}]}});
-            let mut spec: SanctionedExperimentSpec = serde_json::from_value(value.clone()).unwrap();
+            let mut spec: SanctionedExperimentSpec = serde_json::from_value(value).unwrap();
             let experiment =
                 native::experiment(spec.native.as_ref().unwrap(), run.reference(), &[]);
             let mut plan = Plan::new(&spec, &experiment);
-            widen(&mut spec, &mut plan, &ClientFields::of(&value));
+            widen(&mut spec, &mut plan);
             let found: Vec<_> =
                 spec.safety.probes.iter().map(|probe| probe.max_failed_percent).collect();
             assert_eq!(spec.recovery.probes, spec.safety.probes[3..]);

@@ -7,11 +7,7 @@
     reason = "tests panic on the first unexpected result"
 )]
 #![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_fields,
-    reason = "tests use the public reasons, as callers of the library do"
-)]
+#![allow(clippy::disallowed_fields, reason = "tests check the facts that were read of a database")]
 
 #[path = "../support/mod.rs"]
 mod support;

@@ -10,8 +10,7 @@ use crate::code_paths::{CodePath, paths};
 use crate::source::{ProjectFile, root, rust_sources, source, sources};
 
 /// Paths that may read files, open connections and start processes.
-const IO_LAYER: &[&str] =
-    &["src/cluster/", "src/server/", "src/cli/", "src/compat/", "src/main.rs"];
+const IO_LAYER: &[&str] = &["src/cluster/", "src/server/", "src/cli/", "src/main.rs"];
 /// Files that implement an I/O trait over an in-memory string.
 const IN_MEMORY_IO: &[&str] = &["src/base/yaml/json.rs"];
 /// Paths that define firebreak's CRD types.
@@ -354,11 +353,7 @@ fn dependencies_are_used_only_where_allowed() {
     assert_no_findings(&SOURCES, |file| {
         let is_forbidden = |named: &CodePath<'_>| {
             let entry = DEPENDENCY_USERS.iter().find(|(name, _)| named.segments[0] == *name);
-            // Deprecated aliases repeat signatures from every module.
-            let is_alias = module_of(file) == "compat";
-            named.segments.len() > 1
-                && !is_alias
-                && entry.is_some_and(|(_, allowed)| !is_in(file, allowed))
+            named.segments.len() > 1 && entry.is_some_and(|(_, allowed)| !is_in(file, allowed))
         };
         path_findings(file, is_forbidden, |path| {
             format!("`{path}` may not be used in this file; see DEPENDENCY_USERS")
@@ -437,7 +432,6 @@ fn only_the_assessment_reads_the_facts_about_backups() {
                 "src/model/inventory/",
                 "src/operators/",
                 "src/model/assessment/",
-                "src/compat/",
                 "src/guard/policy/fixture.rs",
             ],
         );

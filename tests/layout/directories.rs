@@ -26,11 +26,8 @@ fn directories_import_only_earlier_directories() {
     assert_no_findings(&SOURCES, |file| {
         let own = module_of(file);
         let is_later = |path: &CodePath<'_>| match path.segments.as_slice() {
-            // A module re-exports its own former names.
-            ["crate", "compat", _, _, "*"] => false,
             // `operators.rs` limits this to the registry.
             ["crate", "operators", ..] => own == "base" || own == "cel",
-            // A name that is no directory is a public path from `compat`.
             ["crate", name, ..] => position(&directories, own)
                 .is_some_and(|own| position(&directories, name).is_none_or(|other| other > own)),
             _ => false,

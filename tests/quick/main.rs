@@ -9,11 +9,7 @@
     reason = "tests panic on the first unexpected result"
 )]
 #![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_fields,
-    reason = "tests use the public reasons, as callers of the library do"
-)]
+#![allow(clippy::disallowed_fields, reason = "tests check the facts that were read of a database")]
 #![allow(dead_code, reason = "the shared modules have helpers for the other integration tests")]
 
 #[path = "../support"]

@@ -1,6 +1,5 @@
 //! Values and schema helpers that several custom resources share.
 
-pub(crate) mod added;
 pub mod condition;
 pub(crate) mod namespaces;
 pub mod values;

@@ -1,88 +1,45 @@
-//! What a run promises its target's clients, and what they saw. The CRDs have these fields, and the
-//! public structs lack them, because callers construct those structs.
+//! What a run promises its target's clients, and what they saw.
 
-use schemars::{JsonSchema, Schema};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
-use crate::api::common::added::add;
 use crate::api::common::values::DurationString;
 
-pub(crate) const OBJECTIVES: &str = "/objectives";
-pub(crate) const LOAD: &str = "/load";
-pub(crate) const EVIDENCE_PROBE: &str = "/evidenceProbe";
-/// Field of a run's status that holds a [`ClientsStatus`].
-pub(crate) const CLIENTS: &str = "clients";
-
-/// Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
-/// probes in `safety.probes` measure it. A run that misses an objective fails.
-#[derive(Debug, Clone, Copy, PartialEq, Default, Deserialize, JsonSchema)]
+/// The objectives of an experiment.
+#[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct ObjectivesSpec {
+pub struct ObjectivesSpec {
     /// Maximum total downtime.
-    pub(crate) max_downtime: Option<DurationString>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_downtime: Option<DurationString>,
     /// Minimum share of the time without downtime, as a percentage such as `99.9`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 0, max = 100))]
-    pub(crate) min_availability: Option<f64>,
+    pub min_availability: Option<f64>,
     /// Maximum 99th percentile of latency.
-    pub(crate) max_latency: Option<DurationString>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_latency: Option<DurationString>,
     /// Maximum time from the first lost write to the last: the RPO. By default, any lost write fails the run.
-    pub(crate) max_data_loss: Option<DurationString>,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_data_loss: Option<DurationString>,
 }
 
-/// Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
-/// ends. They make it likely that a failover which can lose writes does so.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize, JsonSchema)]
+/// The load of an experiment.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct LoadSpec {
+pub struct LoadSpec {
     /// Number of connections that are held open.
     #[schemars(range(min = 1, max = 16))]
-    pub(crate) connections: u32,
+    pub connections: u32,
     /// Maximum rate of all these connections together.
     #[schemars(range(min = 1, max = 100))]
-    pub(crate) writes_per_second: u32,
-}
-
-/// Name of a probe in `safety.probes` that is expected to fail while the fault is in effect. Its failure
-/// verifies the fault and aborts nothing. If it is an `exec` probe, it runs in the target.
-#[derive(Deserialize, JsonSchema)]
-pub(crate) struct EvidenceProbe(#[schemars(length(min = 1, max = 63))] pub(crate) String);
-
-/// The fields of an experiment's spec that its struct lacks.
-#[derive(Debug, Clone, PartialEq, Default)]
-pub(crate) struct ClientFields {
-    pub(crate) objectives: ObjectivesSpec,
-    pub(crate) load: Option<LoadSpec>,
-    pub(crate) evidence_probe: Option<String>,
-}
-
-impl ClientFields {
-    /// Reads them from a spec. An experiment with invalid ones does not compile.
-    pub(crate) fn of(spec: &Value) -> Self {
-        let read = |pointer| spec.pointer(pointer).unwrap_or(&Value::Null);
-        Self {
-            objectives: Deserialize::deserialize(read(OBJECTIVES)).unwrap_or_default(),
-            load: Deserialize::deserialize(read(LOAD)).ok(),
-            evidence_probe: read(EVIDENCE_PROBE).as_str().map(str::to_owned),
-        }
-    }
-
-    /// Copies them from one spec to another.
-    pub(crate) fn copy(from: &Value, to: &mut Value) {
-        for field in
-            [OBJECTIVES, LOAD, EVIDENCE_PROBE].map(|pointer| pointer.trim_start_matches('/'))
-        {
-            if !from[field].is_null() {
-                to[field] = from[field].clone();
-            }
-        }
-    }
+    pub writes_per_second: u32,
 }
 
 /// What the safety probes saw from injection until the run ended.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ClientsStatus {
+pub struct ClientsStatus {
     /// Total downtime of the client that had the most.
     pub(crate) downtime_seconds: f64,
     /// Share of the time without that downtime, from 0 to 100.
@@ -107,7 +64,7 @@ pub(crate) struct ClientsStatus {
 /// What one SQL client saw.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ConnectionStatus {
+pub struct ConnectionStatus {
     /// Total time in which its statements failed or stalled.
     pub(crate) downtime_seconds: f64,
     /// Seconds from injection until its longest outage ended.
@@ -118,7 +75,7 @@ pub(crate) struct ConnectionStatus {
 /// The fate of the rows that the probes wrote.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct WritesStatus {
+pub struct WritesStatus {
     /// Number of writes that the database acknowledged, including those before the fault.
     pub(crate) acknowledged: u64,
     /// Number of those that are missing.
@@ -128,16 +85,6 @@ pub(crate) struct WritesStatus {
     /// Number of members whose rows were compared after recovery.
     #[serde(default)]
     pub(crate) members_compared: usize,
-}
-
-pub(super) fn add_to_experiment(schema: &mut Schema) {
-    add::<ObjectivesSpec>(schema, OBJECTIVES);
-    add::<LoadSpec>(schema, LOAD);
-    add::<EvidenceProbe>(schema, EVIDENCE_PROBE);
-}
-
-pub(super) fn add_to_status(schema: &mut Schema) {
-    add::<ClientsStatus>(schema, CLIENTS);
 }
 
 impl super::probe::ProbeSpec {

@@ -58,7 +58,7 @@ pub struct ProbeSpec {
 /// An HTTP GET request that must succeed.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = add_ca_secret)]
+#[schemars(transform = add_authority_secret)]
 pub struct HttpSpec {
     /// URL to request, with scheme `http` or `https`.
     #[schemars(length(min = 1, max = 2048))]
@@ -73,9 +73,9 @@ pub struct HttpSpec {
     pub contains: Option<String>,
     /// Name of a ConfigMap or Secret whose `ca.crt` is the CA that signed the server's certificate.
     /// Defaults to the public CAs.
-    #[serde(default, alias = "caSecret", skip_serializing_if = "Option::is_none")]
+    #[serde(default, alias = "authoritySecret", skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
-    pub authority_secret: Option<String>,
+    pub ca_secret: Option<String>,
     /// Key of the CA certificate in `caSecret`. Defaults to `ca.crt`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
@@ -154,7 +154,7 @@ impl From<&HttpSpec> for HttpAuth {
             bearer_token: spec.bearer_token.clone(),
             basic_auth: spec.basic_auth.clone(),
             headers: spec.headers.clone(),
-            ca_secret: spec.authority_secret.clone(),
+            ca_secret: spec.ca_secret.clone(),
             ca_key: spec.ca_key.clone(),
         }
     }
@@ -172,12 +172,12 @@ impl From<&QuerySpec> for HttpAuth {
     }
 }
 
-/// Adds the alias `caSecret` to the schema, and marks `authoritySecret` as deprecated.
-fn add_ca_secret(schema: &mut Schema) {
+/// Stored experiments may have the field under this name, which the API server would otherwise drop.
+fn add_authority_secret(schema: &mut Schema) {
     let Some(properties) = schema.get_mut("properties") else {
         return;
     };
-    properties["caSecret"] = properties["authoritySecret"].clone();
+    properties["authoritySecret"] = properties["caSecret"].clone();
     properties["authoritySecret"]["description"] = "Deprecated alias of `caSecret`.".into();
 }
 

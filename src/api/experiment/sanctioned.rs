@@ -5,6 +5,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::clients::{LoadSpec, ObjectivesSpec};
 use super::native::NativeSpec;
 use super::probe::{BreakerSpec, ProbeSpec};
 use super::restore::RestoreSpec;
@@ -36,10 +37,9 @@ use crate::api::common::values::{Count, DurationString, Rfc3339Time};
     printcolumn = r#"{"name": "Availability", "type": "string", "jsonPath": ".status.conditions[?(@.type=='AvailabilityNotMeasured')].message"}"#,
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
-// Unknown fields are accepted here, so that it can be read with those in `clients`. Compiling it
-// rejects all others.
+// Unknown fields are accepted here, so that a command can list and stop the runs of a newer server.
+// Compiling an experiment rejects them.
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = super::clients::add_to_experiment)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "has(self.database) != has(self.workload)",
     "message": "exactly one of database and workload must be set",
@@ -108,6 +108,19 @@ pub struct SanctionedExperimentSpec {
     /// the run if the fault is over.
     #[serde(default)]
     pub safety: SafetySpec,
+    /// Service that clients must get from injection until the run ends, as the `http`, `tcp` and `sql`
+    /// probes in `safety.probes` measure it. A run that misses an objective fails.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub objectives: Option<ObjectivesSpec>,
+    /// Additional writes of each `WriteThenRead` probe in `safety.probes`, from pre-flight until the run
+    /// ends. They make it likely that a failover which can lose writes does so.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub load: Option<LoadSpec>,
+    /// Name of a probe in `safety.probes` that is expected to fail while the fault is in effect. Its failure
+    /// verifies the fault and aborts nothing. If it is an `exec` probe, it runs in the target.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 63))]
+    pub evidence_probe: Option<String>,
     /// Criteria and deadline for recovery.
     #[serde(default)]
     pub recovery: RecoverySpec,

@@ -7,6 +7,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
+use super::clients::ClientsStatus;
 use super::recovery::{RecoveryStatus, ResilienceMetrics, WorstObservedStatus};
 use super::restore::RestoreStatus;
 use super::series::RunSeries;
@@ -61,7 +62,6 @@ pub enum RunOutcome {
 /// Observed state of a run.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = super::clients::add_to_status)]
 #[schemars(extend("x-kubernetes-validations" = [{
     "rule": "!has(oldSelf.phase) || has(self.phase) && {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[self.phase] >= {'Pending': 0, 'Preflight': 1, 'BackingUp': 2, 'Reserving': 3, 'Injecting': 4, 'Active': 5, 'Reverting': 6, 'Verifying': 7, 'Closing': 8, 'Closed': 9}[oldSelf.phase]",
     "message": "phase cannot move backwards",
@@ -171,6 +171,9 @@ pub struct ExperimentRunStatus {
     /// Measurements of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub metrics: Option<ResilienceMetrics>,
+    /// What the safety probes saw from injection until the run ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub clients: Option<ClientsStatus>,
     /// 100 if the run passed, or 75 if it did so with over 30 seconds of downtime. 50 if the target recovered in time with its data intact, but the run
     /// failed or breached a safety condition. 0 if it did not recover in time, lost data or had a
     /// split brain. Absent if the run says nothing about the target.

@@ -1,20 +1,9 @@
 //! The record of an admitted request that deleted a database or destroyed its data.
 
-use schemars::{JsonSchema, Schema};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use crate::api::common::added::add;
 use crate::api::common::values::Rfc3339Time;
-
-/// The admitted requests that deleted a database or destroyed its data.
-#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub(crate) struct DeletionRecords(pub(crate) Vec<DeletionRecord>);
-
-pub(super) fn add_to_history(schema: &mut Schema) {
-    add::<DeletionRecords>(schema, "/deletions");
-    add::<super::database_record::DatabaseRecord>(schema, "/database");
-    add::<super::intervention::Interventions>(schema, "/interventions");
-}
 
 /// What one request did to one database. It holds names of Secrets, and no secret.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -80,13 +69,6 @@ pub(crate) struct RecordedBackup {
     /// The objects that restore it, each as JSON.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) manifests: Vec<String>,
-}
-
-impl DeletionRecords {
-    /// Reads those of a HistoryPage.
-    pub(crate) fn of(page: &serde_json::Value) -> serde_json::Result<Self> {
-        Ok(Option::deserialize(&page["spec"]["deletions"])?.unwrap_or_default())
-    }
 }
 
 impl DeletionRecord {

@@ -6,10 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::common::values::Rfc3339Time;
 
-/// The overrides that were created, the chaos objects that were asked to stop, and the guards that were removed.
-#[derive(Debug, Serialize, JsonSchema)]
-pub(crate) struct Interventions(pub(crate) Vec<Intervention>);
-
 /// One override, stop or removal of a guard.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]

@@ -13,6 +13,10 @@ use serde::{Deserialize, Serialize};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::api::experiment::status::RunOutcome;
+use crate::base::object::Object;
+use database_record::DatabaseRecord;
+use deletion::DeletionRecord;
+use intervention::Intervention;
 
 /// The denials, the finished runs or the deletions of one day in UTC. Only firebreak writes it.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
@@ -25,7 +29,6 @@ use crate::api::experiment::status::RunOutcome;
     doc = "The denials, finished runs, deletions or interventions of one day in UTC, with a name such as denials-DATE. Written only by firebreak."
 )]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = deletion::add_to_history)]
 pub struct HistoryPageSpec {
     /// At most 250 distinct denials.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -36,6 +39,22 @@ pub struct HistoryPageSpec {
     /// At most 1,000 finished runs.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub runs: Vec<RunSummary>,
+    /// The admitted requests that deleted a database or destroyed its data.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) deletions: Vec<DeletionRecord>,
+    /// The overrides that were created, the chaos objects that were asked to stop, and the guards that were removed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(crate) interventions: Vec<Intervention>,
+    /// One database, from its creation to its deletion. It holds names of Secrets, and no secret.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) database: Option<DatabaseRecord>,
+}
+
+impl HistoryPageSpec {
+    /// Reads the spec of a HistoryPage.
+    pub(crate) fn read(page: &Object) -> serde_json::Result<Self> {
+        Self::deserialize(&page.value()["spec"])
+    }
 }
 
 /// The requests of one user for one object that were denied for the same reasons.

@@ -7,15 +7,15 @@ use std::fmt;
 use std::str::FromStr;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use crate::base::object::Object;
 
 /// A set of defaults. Later editions are greater.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Deserialize)]
-#[serde(try_from = "u32")]
-pub(crate) enum Edition {
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(try_from = "u32", into = "u32")]
+pub enum Edition {
     Of2027,
 }
 
@@ -77,6 +77,12 @@ impl Edition {
     }
 }
 
+impl From<Edition> for u32 {
+    fn from(edition: Edition) -> Self {
+        edition.year()
+    }
+}
+
 impl fmt::Display for Edition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         self.year().fmt(f)
@@ -110,9 +116,6 @@ impl JsonSchema for Edition {
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         json_schema!({
-            "description": "Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates\n\
-                and data without further settings, and `postgresql` in `protects.databases` means the engine.\n\
-                A field that is set still wins. `firebreak check --show-policies` prints the result.",
             "type": "integer",
             "enum": Self::ALL.map(Self::year),
         })

@@ -1,11 +1,11 @@
 //! API types of Exemption. Their serialized form is a stable API.
 
 use kube::CustomResource;
-use schemars::{JsonSchema, Schema};
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::limits::Accounts;
-use crate::api::common::values::{Permit, Rfc3339Time};
+use crate::api::common::values::{ActionName, Permit, Rfc3339Time};
 
 /// A time-limited permission, with a stated reason, to exceed specific limits of specific policies.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema, CustomResource)]
@@ -36,7 +36,6 @@ use crate::api::common::values::{Permit, Rfc3339Time};
     "rule": "has(self.primary) == self.permits.exists(it, it == 'PrimaryAtRisk' || it == 'database.primary')",
     "message": "primary must be Allowed if and only if permits includes PrimaryAtRisk or database.primary",
 }]))]
-#[schemars(transform = crate::api::common::added::add_to_exemption)]
 pub struct ExemptionSpec {
     /// Justification for the exemption, for the audit trail.
     #[schemars(length(min = 1, max = 1024), regex(pattern = r"\S"))]
@@ -59,6 +58,13 @@ pub struct ExemptionSpec {
     pub primary: Option<PrimaryConfirmation>,
     /// Selects the chaos objects that the exemption applies to. At least one field must be set.
     pub objects: ExemptionObjects,
+    /// Narrows the exemption further than `objects` can.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub only: Option<ExemptionScope>,
+    /// Makes the exemption an override, which lifts every denial of updating a database, or of evicting or deleting its pods, in
+    /// `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
+    #[serde(rename = "override", default, skip_serializing_if = "Option::is_none")]
+    pub overrides: Option<OverrideSpec>,
     /// Users whose requests the exemption applies to. Defaults to all users.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub accounts: Option<Accounts>,
@@ -98,10 +104,41 @@ pub struct ExemptionObjects {
     pub names: Option<Vec<String>>,
 }
 
+/// The field `only` of an exemption.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct ExemptionScope {
+    /// Name of the SanctionedExperiment whose runs are exempt. Defaults to any chaos.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 63))]
+    pub experiment: Option<String>,
+    /// Databases and workloads for which violations are lifted, each as `KIND/NAMESPACE/NAME`.
+    /// Defaults to all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1))]
+    pub targets: Option<Vec<String>>,
+    /// Actions that the exempt chaos may have, such as `PodKill`. Defaults to all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1))]
+    pub actions: Option<Vec<ActionName>>,
+}
+
+/// The field `override` of an exemption.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
+#[serde(deny_unknown_fields)]
+pub struct OverrideSpec {
+    /// Name of the one database. Defaults to all.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub database: Option<String>,
+    /// If true, it also lifts denials of requests that destroy data.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub data: bool,
+}
+
 /// Observed state of an Exemption.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = add_warnings)]
 pub struct ExemptionStatus {
     /// Lifecycle state: `Pending`, `Active` or `Expired`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -113,17 +150,9 @@ pub struct ExemptionStatus {
     /// Time of the last such request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_used: Option<Rfc3339Time>,
-}
-
-/// Adds `warnings` to the schema of the status. The controller writes it with an untyped patch.
-fn add_warnings(schema: &mut Schema) {
-    if let Some(properties) = schema.get_mut("properties") {
-        properties["warnings"] = serde_json::json!({
-            "description": "The policies and reasons in the spec that do not exist.",
-            "type": "array",
-            "items": {"type": "string"},
-        });
-    }
+    /// The policies and reasons in the spec that do not exist.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
 }
 
 /// Lifecycle state of an exemption.

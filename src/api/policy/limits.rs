@@ -4,7 +4,9 @@ use std::collections::BTreeMap;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
+use super::Strictness;
 use crate::api::common::values::{ActionName, Count, DurationString, EffectName};
 use crate::chaos::Action;
 
@@ -12,7 +14,6 @@ use crate::chaos::Action;
 /// limit, but another policy may.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = crate::api::common::added::add_to_limits)]
 pub struct Limits {
     /// If true, no chaos may reach the protected pods.
     #[serde(default, skip_serializing_if = "is_false")]
@@ -71,6 +72,10 @@ pub struct Limits {
     /// bypass PodDisruptionBudgets.
     #[serde(default, skip_serializing_if = "is_false")]
     pub respect_budgets: bool,
+    /// If true, chaos may reach a StatefulSet with volumes only if it is recognized as a database or
+    /// annotated with `firebreak.dev/database: none`. Otherwise it gets a warning.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub require_recognition: bool,
     /// Users that may start chaos on the protected pods. Defaults to anyone who is authorized to
     /// create the chaos object.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -180,13 +185,18 @@ pub struct Accounts {
 /// may be the primary.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = crate::api::common::added::add_to_database_limits)]
+#[schemars(transform = store_no_default_state)]
 pub struct DatabaseLimits {
     /// Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
     /// `quorum` applies instead. If there is a single primary but it cannot be identified, every
     /// member is protected.
     #[serde(default)]
     pub primary: Primary,
+    /// Replaces `primary` for the runs of sanctioned experiments. With `WithHealthyStandby`, they may test a
+    /// failover while all other chaos must spare the primary. Defaults to `primary`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Primary")]
+    pub primary_in_runs: Option<Primary>,
     /// Minimum number of healthy members, able to take over, that must remain whenever the primary
     /// is hit. Defaults to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -196,6 +206,16 @@ pub struct DatabaseLimits {
     /// keep them in the worst case. Defaults to `Keep`.
     #[serde(default)]
     pub quorum: QuorumRule,
+    /// Action to take if a fault can block commits although quorum is kept, as isolating a synchronous
+    /// standby does. Defaults to `Warn`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Strictness")]
+    pub write_stalls: Option<Strictness>,
+    /// Action to take if chaos can take down the proxies, the storage or the operator that a database
+    /// depends on. Defaults to `Warn`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Strictness")]
+    pub dependencies: Option<Strictness>,
     /// Maximum number of units of one resource that one experiment may hit at once, such as the
     /// shards and config servers of a sharded cluster. Most resources are a single database and
     /// have no units.
@@ -211,6 +231,13 @@ pub struct DatabaseLimits {
     /// Requirements on the backups of the database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupRule>,
+}
+
+/// The API server would store the default of `state`, which then looks like a choice against that of the edition.
+fn store_no_default_state(schema: &mut Schema) {
+    if let Some(Value::Object(state)) = schema.pointer_mut("/properties/state") {
+        state.remove("default");
+    }
 }
 
 /// Whether the primary of a database may be hit.

@@ -1,7 +1,11 @@
 //! API types of BlastRadiusPolicy. Their serialized form is a stable API.
 
+pub mod deletions;
+pub mod drains;
 pub mod exemption;
 pub mod limits;
+pub mod teams;
+pub mod updates;
 pub mod windows;
 pub(crate) mod permit;
 pub(crate) mod edition;
@@ -14,7 +18,12 @@ use serde::{Deserialize, Serialize};
 
 use crate::api::common::condition::Condition;
 use crate::api::common::namespaces;
+use deletions::DeletionsSpec;
+use drains::DrainsSpec;
+use edition::Edition;
 use limits::Limits;
+use teams::TeamsSpec;
+use updates::UpdatesSpec;
 use windows::WindowsSpec;
 
 /// API group of firebreak's resources.
@@ -49,8 +58,17 @@ pub const EXEMPTION: &str = "Exemption";
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = crate::api::common::added::add_to_policy)]
+#[schemars(extend("x-kubernetes-validations" = [{
+    "rule": "has(self.edition) || !has(self.deletions) || has(self.deletions.require)",
+    "message": "deletions.require must be set in a policy without an edition",
+}]))]
 pub struct BlastRadiusPolicySpec {
+    /// Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates
+    /// and data without further settings, and `postgresql` in `protects.databases` means the engine.
+    /// A field that is set still wins. `firebreak check --show-policies` prints the result.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Edition")]
+    pub edition: Option<Edition>,
     /// Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
     /// `Audit` only records it. Defaults to `Deny`.
     #[serde(default)]
@@ -78,6 +96,18 @@ pub struct BlastRadiusPolicySpec {
     /// Times at which chaos is allowed. If unset, chaos is allowed at any time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub windows: Option<WindowsSpec>,
+    /// Rules for a cluster that several teams share. They apply only with the enforcement `Deny`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub teams: Option<TeamsSpec>,
+    /// Rules for evictions and deletions of the members of protected databases. They need `guardPods`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub drains: Option<DrainsSpec>,
+    /// Rules for requests that destroy the data of protected databases. They need `guardData`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deletions: Option<DeletionsSpec>,
+    /// Rules for updates, and for other requests that leave a protected database worse off.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub updates: Option<UpdatesSpec>,
     /// Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
     /// refer to those defined before it. Each is evaluated at most once, on first use.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -109,6 +139,14 @@ pub enum EnforcementAction {
     Warn,
     /// Allow the request and only record the violation.
     Audit,
+}
+
+/// Whether a finding is a warning or a violation.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+pub enum Strictness {
+    #[default]
+    Warn,
+    Deny,
 }
 
 /// Action to take when live chaos violates a policy.

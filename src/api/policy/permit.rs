@@ -1,6 +1,6 @@
 //! The names that an Exemption can list in `permits`: reasons, and limits as denials print them.
 
-use crate::api::reason::{ReasonCode, is_reason};
+use crate::api::reason::{Reason, is_reason};
 use crate::chaos::Action;
 
 /// Prefix of the name of a rule, as in `rule owner`.
@@ -62,8 +62,8 @@ const LIMITS: &[&str] = &[
 
 /// Returns the built-in reasons and limits that can be permitted.
 pub(crate) fn built_in() -> impl Iterator<Item = &'static str> {
-    let liftable = ReasonCode::ALL.iter().copied().filter(|code| !code.needs_no_policy());
-    liftable.map(ReasonCode::name).chain(LIMITS.iter().copied())
+    let liftable = Reason::ALL.iter().copied().filter(|code| !code.needs_no_policy());
+    liftable.map(Reason::name).chain(LIMITS.iter().copied())
 }
 
 /// Returns true if `name` does not depend on the rules of a policy.
@@ -74,7 +74,7 @@ pub(crate) fn is_built_in(name: &str) -> bool {
 
 /// Returns true if `name` is built in, or could be a rule or the custom reason of one.
 pub(crate) fn is_valid(name: &str) -> bool {
-    let is_custom = is_reason(name) && !ReasonCode::is_reserved(name);
+    let is_custom = is_reason(name) && !Reason::is_reserved(name);
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
     let rule = name.strip_prefix(RULE);
     let is_rule = rule.is_some_and(|it| !it.is_empty() && it.chars().all(is_name));
@@ -90,7 +90,7 @@ pub(crate) fn covers(permit: &str, reason: &str, limit: &str) -> bool {
 
 /// Returns true if `permit` allows hitting the primary of a database.
 pub(crate) fn risks_primary(permit: &str) -> bool {
-    covers(permit, ReasonCode::PrimaryAtRisk.name(), PRIMARY_LIMIT)
+    covers(permit, Reason::PrimaryAtRisk.name(), PRIMARY_LIMIT)
 }
 
 #[cfg(test)]

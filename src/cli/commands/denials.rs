@@ -25,7 +25,7 @@ use crate::cli::terminal::columns::{has_headers, qualified, table};
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text};
 use crate::cluster::k8s::stored_runs::firebreak_ref;
-use crate::guard::policy::{ReasonCode, did_you_mean, nearest};
+use crate::guard::policy::{Reason, did_you_mean, nearest};
 use crate::run::history::HISTORY_PAGE;
 
 const HEADER: [&str; 9] =
@@ -122,7 +122,7 @@ impl DenialsArgs {
     async fn check_filters(&self, client: &Client) -> anyhow::Result<&'static str> {
         require_namespace(client, self.namespace.as_deref()).await?;
         // A rule may have a reason of its own, so only a near miss is a mistake.
-        let reasons = ReasonCode::ALL.iter().map(|reason| reason.name());
+        let reasons = Reason::ALL.iter().map(|reason| reason.name());
         if let Some(reason) = self.reason.as_deref()
             && reasons.clone().all(|known| known != reason)
         {
@@ -148,7 +148,7 @@ impl DenialsArgs {
         ensure!(records.gaps.is_empty(), "{}", records.gaps.join("; "));
         let since = self.now.unwrap_or_else(Timestamp::now).checked_sub(self.since).ok();
         let mut all: Vec<&Intervention> =
-            records.interventions.iter().flat_map(|page| &page.0).collect();
+            records.admitted.iter().flat_map(|page| &page.interventions).collect();
         all.retain(|Intervention { time, user, namespaces, .. }| {
             Some(time.0) >= since
                 && self.now.is_none_or(|now| time.0 <= now)

@@ -15,15 +15,13 @@ use super::manifest::ManifestReader;
 use super::team;
 use crate::api::experiment::sanctioned::SanctionedExperimentStatus;
 use crate::api::history::database_record::DatabaseRecord;
-use crate::api::history::deletion::{DeletionRecord, DeletionRecords};
-use crate::api::history::intervention::Interventions;
+use crate::api::history::deletion::DeletionRecord;
 use crate::api::history::{DenialRecord, HistoryPageSpec, ReportedRun};
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::chaos::ReferencedObjects;
 use crate::cluster::k8s::database_records;
 use crate::cluster::k8s::dynamic::DynamicClient;
-use crate::cluster::k8s::record_pages::records_of;
 use crate::cluster::k8s::stored_runs::{self, RUN_KIND, StoredRun, firebreak_ref};
 use crate::run::history::{
     DELETIONS, HISTORY_PAGE, INTERVENTIONS, RUN_REQUESTS, UNMEASURED_RUNS, read_requests,
@@ -53,13 +51,14 @@ pub(crate) struct ExperimentRecord {
 pub(crate) struct Records {
     pub(crate) runs: Vec<Arc<RunRecord>>,
     pub(crate) experiments: Vec<Arc<ExperimentRecord>>,
+    /// The pages of denials and runs.
     pub(crate) pages: Vec<Arc<HistoryPageSpec>>,
     /// The runs of each page.
     archived: Vec<Arc<[ReportedRun]>>,
-    deleted: Vec<Arc<DeletionRecords>>,
+    /// The pages of deletions and interventions.
+    pub(crate) admitted: Vec<Arc<HistoryPageSpec>>,
     /// The databases that are gone, each with its deletion.
     gone: Vec<Arc<(DatabaseRecord, DeletionRecord)>>,
-    pub(crate) interventions: Vec<Arc<Interventions>>,
     /// A message for each kind or object that could not be read.
     pub(crate) gaps: Vec<String>,
 }
@@ -69,9 +68,8 @@ enum Record {
     Run(Arc<RunRecord>),
     Experiment(Arc<ExperimentRecord>),
     Page(Arc<HistoryPageSpec>, Arc<[ReportedRun]>),
-    Deletions(Arc<DeletionRecords>),
+    Admitted(Arc<HistoryPageSpec>),
     Gone(Arc<(DatabaseRecord, DeletionRecord)>),
-    Interventions(Arc<Interventions>),
     Invalid(String),
 }
 
@@ -105,9 +103,8 @@ impl RecordParser {
                     records.pages.push(page);
                     records.archived.push(runs);
                 }
-                Some(Record::Deletions(page)) => records.deleted.push(page),
+                Some(Record::Admitted(page)) => records.admitted.push(page),
                 Some(Record::Gone(database)) => records.gone.push(database),
-                Some(Record::Interventions(page)) => records.interventions.push(page),
                 Some(Record::Invalid(error)) => records.gaps.push(error),
                 None => {}
             }
@@ -136,14 +133,13 @@ fn parse(object: &Arc<Object>) -> Option<Record> {
             let deletion = database.deletion()?;
             Ok(Record::Gone(Arc::new((database, deletion))))
         }
-        HISTORY_PAGE if it.name.starts_with(DELETIONS) => DeletionRecords::of(object.value())
-            .map(|page| Record::Deletions(Arc::new(page)))
-            .map_err(|error| error.to_string()),
-        HISTORY_PAGE if it.name.starts_with(INTERVENTIONS) => records_of(object.value())
-            .map(|page| Record::Interventions(Arc::new(Interventions(page))))
-            .map_err(|error| error.to_string()),
-        HISTORY_PAGE => serde_json::from_value(object.value()["spec"].clone())
-            .map(|page: HistoryPageSpec| {
+        HISTORY_PAGE if it.name.starts_with(DELETIONS) || it.name.starts_with(INTERVENTIONS) => {
+            HistoryPageSpec::read(object)
+                .map(|page| Record::Admitted(Arc::new(page)))
+                .map_err(|error| error.to_string())
+        }
+        HISTORY_PAGE => HistoryPageSpec::read(object)
+            .map(|page| {
                 let mut runs =
                     page.reported_runs(object.annotation(UNMEASURED_RUNS).unwrap_or_default());
                 read_requests(&mut runs, object.annotation(RUN_REQUESTS).unwrap_or_default());
@@ -172,9 +168,8 @@ impl Records {
             let mut records = RecordParser::default().parse(objects.map(Arc::new));
             if kinds.contains(&HISTORY_PAGE)
                 && records.pages.is_empty()
-                && records.deleted.is_empty()
+                && records.admitted.is_empty()
                 && records.gone.is_empty()
-                && records.interventions.is_empty()
             {
                 records.gaps.push(NO_HISTORY.to_owned());
             }
@@ -237,7 +232,7 @@ impl Records {
 
     /// Returns the admitted requests, and the databases that went without one.
     pub(crate) fn deletions(&self) -> impl Iterator<Item = &DeletionRecord> {
-        let admitted = self.deleted.iter().flat_map(|page| &page.0);
+        let admitted = self.admitted.iter().flat_map(|page| &page.deletions);
         let uids: std::collections::BTreeSet<&str> =
             admitted.clone().map(|record| record.uid.as_str()).collect();
         // An operator deletes a StatefulSet and creates it again to change it.

@@ -21,7 +21,7 @@ use crate::base::object::ObjectRef;
 use crate::cli::report::backup_defaults::UnprotectedDatabase;
 use crate::cli::terminal::sanitize::escape_ci_commands_in_json;
 use crate::guard::judge::{Decision, Verdict};
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 pub use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
 
@@ -208,7 +208,7 @@ impl Summary {
         }
         self.would_be_denied += usize::from(verdict.would_be_denied());
         let mut denials = verdict.enforced(Enforcement::Deny);
-        self.unreadable += usize::from(denials.any(|it| it.code() == ReasonCode::Unreadable));
+        self.unreadable += usize::from(denials.any(|it| it.reason == Reason::Unreadable));
     }
 }
 

@@ -17,7 +17,7 @@ use super::request_timeout::{self, describe_timeout};
 use super::resources::of_kind;
 use crate::api::policy::GROUP;
 use crate::base::object::{Object, ObjectRef};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::run::observed::{TargetingError, TargetingErrorReason};
 
 /// Timeout of a request. It is shorter than the time between the loss of leadership and the expiry
@@ -156,7 +156,7 @@ pub(crate) async fn with_timeout<T>(
 /// Whether the webhook denied the request only because it was temporarily unable to judge it. The
 /// status code is that of any other denial, so this checks the causes.
 fn is_transient_denial(status: &Status) -> bool {
-    let is_transient = |reason: &str| ReasonCode::TRANSIENT.iter().any(|it| it.name() == reason);
+    let is_transient = |reason: &str| Reason::TRANSIENT.iter().any(|it| it.name() == reason);
     let causes = status.details.as_ref().map_or(&[][..], |it| &it.causes);
     !causes.is_empty() && causes.iter().all(|it| is_transient(&it.reason))
 }

@@ -6,7 +6,6 @@ use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
 use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref};
-use crate::api::experiment::clients::{CLIENTS, ClientFields, ClientsStatus};
 use crate::api::experiment::native::NativeSpec;
 use crate::api::experiment::recovery::RecoveryStatus;
 use crate::api::experiment::run::ExperimentRunSpec;
@@ -72,8 +71,6 @@ pub(crate) struct StoredRun {
     pub(crate) spec: ExperimentRunSpec,
     /// The parsed status.
     pub(crate) status: ExperimentRunStatus,
-    /// `status.clients`, which that struct lacks.
-    pub(crate) clients: Option<ClientsStatus>,
 }
 
 /// Returns the names of the Exemptions that a status records.
@@ -93,7 +90,6 @@ impl StoredRun {
                 None => ExperimentRunStatus::default(),
                 some => parse_field(some, "status")?,
             },
-            clients: status.and_then(|status| parse_field(status.get(CLIENTS), CLIENTS).ok()),
             object,
         })
     }
@@ -207,11 +203,6 @@ impl StoredRun {
         is_pending && (is_missing || self.approval_request().is_some())
     }
 
-    /// Returns the objectives and the load of the frozen experiment.
-    pub(crate) fn client_fields(&self) -> ClientFields {
-        ClientFields::of(&self.object.value()["spec"]["frozen"])
-    }
-
     /// Returns the experiment spec that was frozen when the run was created.
     pub(crate) fn experiment(&self) -> Option<&SanctionedExperimentSpec> {
         self.spec.frozen.as_deref()
@@ -304,7 +295,7 @@ impl LoadedRun {
             // compiles.
             Err(_) => Plan::new(&spec, &empty_experiment(&stored)),
         };
-        tolerance::widen(&mut spec, &mut plan, &stored.client_fields());
+        tolerance::widen(&mut spec, &mut plan);
         if stored.is_copy() && stored.status.phase == RunPhase::Pending {
             plan.starting_deadline = std::time::Duration::ZERO;
         }

@@ -6,11 +6,11 @@ use jiff::Timestamp;
 use super::advice::confirming_commands;
 use super::confirmation::{CONFIRM, Confirmation};
 use super::verdict::{REQUIRE, SECOND_PERSON};
-use crate::api::common::added::DeletionsSpec;
+use crate::api::policy::deletions::DeletionsSpec;
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::guard::judge::{self, ImpactSummary, Verdict};
-use crate::guard::policy::{PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{PolicySet, Reason, Violation};
 use crate::model::inventory::{FIRST_POLICY, Inventory};
 
 fn is_retained(volume: &Object) -> bool {
@@ -96,6 +96,6 @@ fn violation(
         permitted: format!("{:?}", rule.require),
         message: message.to_owned(),
         remedy: confirming_commands(request, value, rule.second_person, lapse.is_some()).join("\n"),
-        ..Violation::new(ReasonCode::DeletionUnconfirmed)
+        ..Violation::new(Reason::DeletionUnconfirmed)
     })
 }

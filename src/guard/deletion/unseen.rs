@@ -6,7 +6,7 @@ use super::freeing::is_kept_without_claim;
 use super::subject;
 use crate::base::request::{Operation, Request};
 use crate::guard::judge::{self, Verdict};
-use crate::guard::policy::{PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{PolicySet, Reason, Violation};
 use crate::model::inventory::{CLAIM, Inventory};
 
 /// Asks for a confirmation, whatever database it names.
@@ -51,7 +51,7 @@ pub(super) fn judge(
             annotate(request, &format!("{CONFIRM}=unchecked"))
         ),
         enforcement: policy.deletion_enforcement(),
-        ..Violation::new(ReasonCode::DeletionUnconfirmed)
+        ..Violation::new(Reason::DeletionUnconfirmed)
     };
     let verdict = Verdict { subject: subject(request), ..Verdict::of(request, vec![violation]) };
     Some(Verdict { warnings: judge::violation_warnings(&verdict), ..verdict })

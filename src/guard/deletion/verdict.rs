@@ -7,11 +7,11 @@ use jiff::Timestamp;
 use super::confirmation::Confirmation;
 use super::describe::{MAX_NAMED, name_list};
 use super::{DataLoss, Effect, advice, subject};
-use crate::api::common::added::{DeletionsSpec, Requirement};
+use crate::api::policy::deletions::{DeletionsSpec, Requirement};
 use crate::base::calendar::{format_age, format_duration};
 use crate::base::request::Request;
 use crate::guard::judge::{self, Decision, ImpactSummary, Verdict, controller};
-use crate::guard::policy::{Enforcement, Policy, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Policy, PolicySet, Reason, Violation};
 use crate::model::assessment::{Assessment, Backup, NoBackup, Scenario, age_of};
 use crate::model::inventory::Inventory;
 use crate::operators::DatabaseOperator;
@@ -197,7 +197,7 @@ impl Case<'_> {
             gap.as_ref().map_or_else(|| self.describe_backup(loss), |gap| gap.message.clone());
         let (code, limit, message) = match rule.require {
             _ if lapse.is_some() => (
-                ReasonCode::DeletionUnconfirmed,
+                Reason::DeletionUnconfirmed,
                 REQUIRE,
                 format!("{}; {backup}", lapse.unwrap_or_default()),
             ),
@@ -206,17 +206,17 @@ impl Case<'_> {
                     .first()
                     .map_or("no person has".to_owned(), |one| format!("only {one} has"));
                 (
-                    ReasonCode::DeletionUnconfirmed,
+                    Reason::DeletionUnconfirmed,
                     SECOND_PERSON,
                     format!("two people must agree to the loss of {group}, and {who}"),
                 )
             }
             Requirement::Confirmation => (
-                ReasonCode::DeletionUnconfirmed,
+                Reason::DeletionUnconfirmed,
                 REQUIRE,
                 format!("the loss is not confirmed; {backup}"),
             ),
-            Requirement::Backup => (ReasonCode::DeletionWithoutBackup, REQUIRE, backup),
+            Requirement::Backup => (Reason::DeletionWithoutBackup, REQUIRE, backup),
         };
         Some(Violation {
             policy: policy.name.clone(),

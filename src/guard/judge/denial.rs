@@ -5,7 +5,7 @@ use super::{JudgeContext, Verdict, explain};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::{Experiment, Unreadable};
-use crate::guard::policy::{self, Enforcement, PolicyError, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{self, Enforcement, PolicyError, PolicySet, Reason, Violation};
 
 /// Value of [`Unreadable::found`] for an absent field.
 const MISSING: &str = "missing";
@@ -20,14 +20,14 @@ impl JudgeContext<'_> {
         let refusals = experiment.refusals.iter();
         refusals
             .map(|problem| {
-                unconditional_violation(ReasonCode::Unreadable, problem, policy, enforcement)
+                unconditional_violation(Reason::Unreadable, problem, policy, enforcement)
             })
             .collect()
     }
 
     /// Denies a request whose effect cannot be bounded, with the enforcement of the strictest
     /// policy.
-    pub(super) fn refuse(self, reason: ReasonCode, problem: &Unreadable) -> Verdict {
+    pub(super) fn refuse(self, reason: Reason, problem: &Unreadable) -> Verdict {
         let mut violations = invalid_policy_violations(self.policies);
         let Some((policy, enforcement)) = strictest(self.policies) else {
             let mut verdict = Verdict::of(self.request, violations);
@@ -38,7 +38,7 @@ impl JudgeContext<'_> {
             return verdict;
         };
         let mut violation = unconditional_violation(reason, problem, policy, enforcement);
-        if reason == ReasonCode::Unreadable && problem.found != MISSING {
+        if reason == Reason::Unreadable && problem.found != MISSING {
             violation.message += ", so the blast radius is unknown";
         }
         violations.push(violation);
@@ -47,22 +47,10 @@ impl JudgeContext<'_> {
 }
 
 /// Denies a request for a cause outside the request, with the enforcement of the strictest policy.
-#[must_use]
-#[allow(clippy::disallowed_types, reason = "callers of the library pass the public type")]
-pub fn refuse(
-    policies: &PolicySet,
-    request: &Request,
-    reason: policy::Reason,
-    cause: &str,
-) -> Verdict {
-    deny_under_policies(policies, request, reason.code(), cause)
-}
-
-/// Like [`refuse`], for any reason.
 pub(crate) fn deny_under_policies(
     policies: &PolicySet,
     request: &Request,
-    reason: ReasonCode,
+    reason: Reason,
     cause: &str,
 ) -> Verdict {
     let mut violations = invalid_policy_violations(policies);
@@ -102,25 +90,13 @@ pub fn compilation_verdict(request: &Request, errors: Vec<PolicyError>) -> Verdi
 }
 
 /// Denies a request regardless of the policies, even if there are none.
-#[must_use]
-#[allow(clippy::disallowed_types, reason = "callers of the library pass the public type")]
-pub fn forbid(request: &Request, reason: policy::Reason, field: &str, cause: &str) -> Verdict {
-    deny_always(request, reason.code(), field, cause)
-}
-
-/// Like [`forbid`], for any reason.
-pub(crate) fn deny_always(
-    request: &Request,
-    reason: ReasonCode,
-    field: &str,
-    cause: &str,
-) -> Verdict {
+pub(crate) fn deny_always(request: &Request, reason: Reason, field: &str, cause: &str) -> Verdict {
     let problem = Unreadable::new(field, cause, "");
     Verdict::of(request, vec![problem_violation(reason, problem)])
 }
 
 /// Returns a violation that belongs to no policy and concerns no field.
-pub(crate) fn policy_independent(reason: ReasonCode, message: &str) -> Violation {
+pub(crate) fn policy_independent(reason: Reason, message: &str) -> Violation {
     let problem = Unreadable::new("", message, "");
     Violation { message: message.to_owned(), ..problem_violation(reason, problem) }
 }
@@ -131,12 +107,12 @@ fn compile_violation(error: PolicyError) -> Violation {
     Violation {
         policy: if is_policy { error.object.name } else { String::new() },
         limit: policy::COMPILATION.to_owned(),
-        ..problem_violation(ReasonCode::PolicyInvalid, error.problem)
+        ..problem_violation(Reason::PolicyInvalid, error.problem)
     }
 }
 
 /// Returns a violation of every limit that belongs to no policy.
-fn problem_violation(reason: ReasonCode, problem: Unreadable) -> Violation {
+fn problem_violation(reason: Reason, problem: Unreadable) -> Violation {
     Violation {
         limit: policy::EVERY_LIMIT.to_owned(),
         message: problem.to_string(),
@@ -159,7 +135,7 @@ fn strictest(policies: &PolicySet) -> Option<(&str, Enforcement)> {
 
 /// Builds a violation that applies under every policy.
 fn unconditional_violation(
-    reason: ReasonCode,
+    reason: Reason,
     problem: &Unreadable,
     policy: &str,
     enforcement: Enforcement,
@@ -179,11 +155,11 @@ fn unconditional_violation(
 
 /// Describes a problem as a sentence. Some problems need the field, because their `found` may be a bare
 /// value.
-fn message(reason: ReasonCode, problem: &Unreadable) -> String {
+fn message(reason: Reason, problem: &Unreadable) -> String {
     let Unreadable { field, found: violation, .. } = problem;
-    if reason == ReasonCode::ForgedStatus {
+    if reason == Reason::ForgedStatus {
         format!("{field} belongs to the chaos tool's controller, but the request has {violation}")
-    } else if reason != ReasonCode::Unreadable || field.is_empty() {
+    } else if reason != Reason::Unreadable || field.is_empty() {
         violation.clone()
     } else if violation == MISSING {
         format!("{field} is required")
@@ -206,12 +182,12 @@ mod tests {
         let request = Request::create(job, User::named("jane"));
         let none = PolicySet::default();
         let verdict =
-            deny_under_policies(&none, &request, ReasonCode::InventoryUnavailable, "no response");
+            deny_under_policies(&none, &request, Reason::InventoryUnavailable, "no response");
         assert_eq!(verdict.decision, Decision::Allow);
-        let forbidden = deny_always(&request, ReasonCode::NotOfItsRun, "metadata", "it is late");
+        let forbidden = deny_always(&request, Reason::NotOfItsRun, "metadata", "it is late");
         assert_eq!(forbidden.decision, Decision::Deny);
         let violation = &forbidden.violations[0];
-        assert_eq!(violation.code(), ReasonCode::NotOfItsRun);
+        assert_eq!(violation.reason, Reason::NotOfItsRun);
         assert_eq!([violation.policy.as_str(), violation.field.as_str()], ["", "metadata"]);
     }
 }

@@ -5,7 +5,7 @@ use super::JudgeContext;
 use crate::base::object::Object;
 use crate::chaos::{self, Experiment, Fault, Tool};
 use crate::guard::blast::{self, FaultReach};
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 
 const UNCHANGED: &str = "admitted because the update leaves the harmful part unchanged";
 const CHILD: &str = "admitted because its owner already exists and is not labelled as chaos";
@@ -83,8 +83,8 @@ impl JudgeContext<'_> {
 /// Whether a violation is only a warning for a request that is admitted for this `cause`. Rules and
 /// accounts are about the edit of a Schedule, which no firing shows.
 pub(super) fn is_waived(violation: &Violation, cause: &str) -> bool {
-    let code = violation.code();
-    cause != SCHEDULED || !code.is_from_cel() && code != ReasonCode::AccountDenied
+    let code = violation.reason;
+    cause != SCHEDULED || !code.is_from_cel() && code != Reason::AccountDenied
 }
 
 fn is_same(new: &Experiment, old: &Experiment) -> bool {

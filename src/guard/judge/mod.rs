@@ -16,8 +16,8 @@ mod suggest;
 mod undeclared;
 mod verdict;
 
+pub use denial::compilation_verdict;
 pub(crate) use denial::policy_independent;
-pub use denial::{compilation_verdict, forbid, refuse};
 pub(crate) use denial::{deny_always, deny_under_policies};
 pub(crate) use explain::{
     NO_MATCHING_PODS, PODS_NOT_IN_FILES, truncate as truncate_warning, violation_warnings,
@@ -42,7 +42,7 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::chaos::{self, Experiment, Fault, Recognition, Unreadable};
 use crate::guard::blast::{self, BlastRadius};
-use crate::guard::policy::{self, Enforcement, PolicyCase, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{self, Enforcement, PolicyCase, PolicySet, Reason, Violation};
 use crate::model::inventory::Inventory;
 use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
@@ -203,11 +203,9 @@ impl JudgeContext<'_> {
             }
             (RequestClass::Removal(object), _) => self.judge_removal(object),
             (_, Some(cause)) => {
-                self.refuse(ReasonCode::InventoryUnavailable, &inventory_unavailable(cause))
+                self.refuse(Reason::InventoryUnavailable, &inventory_unavailable(cause))
             }
-            (RequestClass::Forged(problem), None) => {
-                self.refuse(ReasonCode::ForgedStatus, &problem)
-            }
+            (RequestClass::Forged(problem), None) => self.refuse(Reason::ForgedStatus, &problem),
             (RequestClass::Change { old, new }, None) => {
                 self.judge_parsed(chaos::read_change(old, new), new)
             }
@@ -286,7 +284,7 @@ impl JudgeContext<'_> {
                 let context = JudgeContext { inventory: &others, ..self };
                 context.judge_experiment(experiment, object)
             }
-            Err(problem) => self.refuse(ReasonCode::Unreadable, &problem),
+            Err(problem) => self.refuse(Reason::Unreadable, &problem),
         }
     }
 

@@ -25,7 +25,7 @@ pub(super) fn is_isolation(fault: &Fault) -> bool {
 /// Keeps the violations that a certain cut causes, with the missing rules as their remedy.
 pub(super) fn keep_certain(violations: &mut Vec<Violation>, blocked: &[BlockedConnection]) {
     violations.retain_mut(|violation| {
-        if violation.code().needs_no_policy() {
+        if violation.reason.needs_no_policy() {
             return true;
         }
         let own = || blocked.iter().filter(|cut| violation.group.is_none_or(|id| id == cut.group));

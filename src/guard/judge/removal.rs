@@ -7,7 +7,7 @@ use crate::base::object::Object;
 use crate::chaos::run_job::RUN_UID_LABEL;
 use crate::chaos::{self, Effect, Experiment};
 use crate::guard::blast;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 pub(super) const ALREADY_DOWN: &str = "the member is already down";
 
@@ -94,8 +94,7 @@ impl JudgeContext<'_> {
     pub(super) fn judge_removal(self, object: &Object) -> Verdict {
         let of_chaos = self.is_sender_chaos().then(|| self.policies.for_chaos_sender());
         if let Some(cause) = self.inventory.unavailable().filter(|_| of_chaos.is_some()) {
-            return self
-                .refuse(ReasonCode::InventoryUnavailable, &super::inventory_unavailable(cause));
+            return self.refuse(Reason::InventoryUnavailable, &super::inventory_unavailable(cause));
         }
         let inventory = &self.inventory.as_far_as_read();
         let context = JudgeContext {
@@ -117,8 +116,8 @@ impl JudgeContext<'_> {
     /// Turns the violations of an eviction that only say that something cannot be read into
     /// warnings. No retry would end them.
     pub(super) fn waive_unreadable(self, violations: &mut [Violation]) {
-        let codes = [ReasonCode::PolicyInvalid, ReasonCode::Unresolvable];
-        for violation in violations.iter_mut().filter(|violation| codes.contains(&violation.code()))
+        let codes = [Reason::PolicyInvalid, Reason::Unresolvable];
+        for violation in violations.iter_mut().filter(|violation| codes.contains(&violation.reason))
         {
             if self.request.target.kind == "Eviction" {
                 violation.enforcement = violation.enforcement.min(Enforcement::Warn);

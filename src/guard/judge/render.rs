@@ -7,7 +7,7 @@ use super::explain::IMPACT_START;
 use super::{Decision, ImpactSummary, Suggestion, Verdict};
 use crate::guard::policy::DRAINS_LIMIT;
 use crate::guard::policy::UPDATES_LIMIT;
-use crate::guard::policy::{COMPILATION, EVERY_LIMIT, Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{COMPILATION, EVERY_LIMIT, Enforcement, Reason, Violation};
 
 /// Maximum number of violations of one limit, or of warnings with one wording, that are all listed.
 const MAX_LISTED: usize = 5;
@@ -283,11 +283,11 @@ impl Verdict {
             return None;
         }
         let is_fixed =
-            |denial: &&&Violation| denial.code().needs_no_policy() || denial.policy.is_empty();
+            |denial: &&&Violation| denial.reason.needs_no_policy() || denial.policy.is_empty();
         if let Some(fixed) = denials.iter().find(is_fixed) {
             // An invalid policy needs a fix and a transient failure needs a retry, not an exception.
-            let is_obvious = fixed.code() == ReasonCode::PolicyInvalid
-                || ReasonCode::TRANSIENT.contains(&fixed.code());
+            let is_obvious =
+                fixed.reason == Reason::PolicyInvalid || Reason::TRANSIENT.contains(&fixed.reason);
             return (!is_obvious).then(|| format!("no Exemption can lift {}", fixed.reason_name()));
         }
         // The way on from a taint is a drain, which its remedy explains.

@@ -10,7 +10,7 @@ use super::{JudgeContext, Verdict, controller, parse, policy_independent};
 use crate::base::object::{Object, ObjectRef, group_version};
 use crate::chaos::{self, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, Unreadable};
 use crate::guard::blast;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::{ActiveStop, Inventory, STOPPED_BY_STOP};
 use crate::operators::DatabaseOperator;
 
@@ -107,7 +107,7 @@ impl JudgeContext<'_> {
             return;
         };
         let mut violations =
-            vec![Violation { remedy, ..policy_independent(ReasonCode::EmergencyStop, &message) }];
+            vec![Violation { remedy, ..policy_independent(Reason::EmergencyStop, &message) }];
         violations.append(&mut verdict.violations);
         verdict.set_violations(violations);
         (verdict.passed, verdict.suggestion) = (None, None);

@@ -37,7 +37,7 @@ pub struct Suggestion {
 }
 
 fn fix_of(violation: &Violation) -> Fix {
-    violation.code().traits().fix
+    violation.reason.traits().fix
 }
 
 /// Maximum number of targets for which each is first reduced on its own, before all are reduced

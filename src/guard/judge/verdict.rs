@@ -8,7 +8,7 @@ use crate::base::object::ObjectRef;
 use crate::base::request::Request;
 use crate::chaos::Experiment;
 use crate::guard::blast::BlastRadius;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Whether a request is admitted. Variants are ordered by severity.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -129,7 +129,7 @@ impl Verdict {
     /// Suspicion is only an audit finding by default, even under a policy that denies.
     pub(crate) fn audited_denials(&self) -> impl Iterator<Item = &Violation> {
         let audited = self.enforced(Enforcement::Audit);
-        audited.filter(|it| it.code() != ReasonCode::SuspectedChaos)
+        audited.filter(|it| it.reason != Reason::SuspectedChaos)
     }
 
     /// Returns the names of the Exemptions that lift a violation.

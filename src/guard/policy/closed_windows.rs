@@ -7,7 +7,7 @@ use jiff::Timestamp;
 
 use super::rules::{RuleEvaluator, RuleInputs};
 use super::windows::{PolicyWindows, describe_start, reason};
-use super::{Enforcement, Policy, PolicySet, ReasonCode};
+use super::{Enforcement, Policy, PolicySet, Reason};
 use crate::base::calendar::{ClosedReason, Windows};
 use crate::base::object::{ObjectRef, Unreadable};
 use crate::base::request::{Operation, Request, RequestDetails, User};
@@ -26,7 +26,7 @@ pub struct ClosedWindow {
     pub now: bool,
     /// True if running experiments are stopped.
     pub halts: bool,
-    reason: ReasonCode,
+    reason: Reason,
 }
 
 /// The object and user that would start chaos, as exemptions match them.
@@ -180,7 +180,7 @@ fn unknown_backup_schedule(policy: &Policy, error: &Unreadable) -> ClosedWindow 
         window: "its own backups".to_owned(),
         now: true,
         halts: false,
-        reason: ReasonCode::Blackout,
+        reason: Reason::Blackout,
         policy,
     }
 }

@@ -10,16 +10,15 @@ use super::Enforcement;
 use super::exemption::Exemption;
 use super::limits::{self, Limit};
 use super::protects::ProtectedSelector;
-use super::read::{compile_spec, read_added};
+use super::read::compile_spec;
 use super::rules::CompiledRules;
 use super::windows::{PolicyWindows, WindowTime};
-use crate::api::common::added::{
-    self, DeletionsSpec, DependencyLosses, DrainsSpec, RequireRecognition, Strictness, TeamsSpec,
-    WriteStalls,
-};
-use crate::api::policy::edition::{Edition, with_edition_defaults};
-use crate::api::policy::limits::Limits;
-use crate::api::policy::limits::Primary;
+use crate::api::policy::Strictness;
+use crate::api::policy::deletions::DeletionsSpec;
+use crate::api::policy::drains::DrainsSpec;
+use crate::api::policy::edition::with_edition_defaults;
+use crate::api::policy::limits::{DatabaseLimits, Limits};
+use crate::api::policy::teams::TeamsSpec;
 use crate::api::policy::{BlastRadiusPolicySpec, BreachAction, EXEMPTION, GROUP, POLICY, VERSION};
 use crate::base::calendar::Windows;
 use crate::base::identity;
@@ -67,10 +66,6 @@ pub struct Policy {
     pub(super) harmful_updates: Strictness,
     /// Whether it has `deletions`, and says nothing else about what it protects.
     pub(super) has_only_deletions: bool,
-    pub(super) require_recognition: bool,
-    pub(super) primary_in_runs: Option<Primary>,
-    pub(super) write_stalls: Strictness,
-    pub(super) dependencies: Strictness,
 }
 
 impl Policy {
@@ -81,6 +76,11 @@ impl Policy {
 
     pub(crate) fn has_database_limits(&self) -> bool {
         self.limits.database.is_some()
+    }
+
+    /// Returns the limits that apply to databases, if it has any.
+    pub(super) fn database_limits(&self) -> Option<&DatabaseLimits> {
+        self.limits.database.as_ref()
     }
 
     /// Returns the blackouts, without those for the backups of databases.
@@ -333,23 +333,17 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
     let field = object.spec();
     let mut errors = validate_limits(&field.get("limits"), &spec.limits);
     let rules = CompiledRules::compile(&spec);
-    let teams = super::teams::compile(object, spec.enforcement.into(), &mut errors);
-    let drains = read_added(object, added::DRAINS, &mut errors);
-    let deletions = super::deletions::compile(object, &mut errors);
-    let harmful_updates = super::updates::compile(object, &mut errors);
-    let in_runs: Option<added::PrimaryInRuns> =
-        read_added(object, added::PRIMARY_IN_RUNS, &mut errors);
-    let WriteStalls(write_stalls) = read_added(object, added::WRITE_STALLS, &mut errors);
-    let DependencyLosses(dependencies) = read_added(object, added::DEPENDENCIES, &mut errors);
-    let RequireRecognition(require_recognition) =
-        read_added(object, added::REQUIRE_RECOGNITION, &mut errors);
-    if require_recognition && spec.protects.databases.is_some() {
+    let teams = super::teams::compile(object, &spec, &mut errors);
+    super::deletions::validate(object, &spec, &mut errors);
+    let harmful_updates = super::updates::compile(object, &spec, &mut errors);
+    if spec.limits.require_recognition && spec.protects.databases.is_some() {
         let accepted = "a policy without protects.databases, which selects only what is recognized";
         errors.push(field.get("limits").get("requireRecognition").unreadable(accepted));
     }
-    let edition: Option<Edition> = read_added(object, added::EDITION, &mut errors);
+
     let databases = spec.protects.databases;
-    let protects = ProtectedSelector::compile(&field.get("protects"), databases, edition.is_some());
+    let protects =
+        ProtectedSelector::compile(&field.get("protects"), databases, spec.edition.is_some());
     let windows = spec.windows;
     let windows = windows.map(|it| PolicyWindows::compile(&field.get("windows"), it));
     let (protects, windows, rules) = match (protects, windows.transpose(), rules) {
@@ -360,6 +354,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
             return Err(errors);
         }
     };
+
     let policy = Policy {
         name: object.reference().name.clone(),
         enforcement: spec.enforcement.into(),
@@ -372,14 +367,10 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         window_time: WindowTime::Now,
         rules: Arc::new(rules),
         teams,
-        drains,
-        deletions,
+        drains: spec.drains.unwrap_or_default(),
+        deletions: spec.deletions,
         harmful_updates,
-        has_only_deletions: deletions.is_some() && super::deletions::is_alone_in(object),
-        require_recognition,
-        primary_in_runs: in_runs.map(Primary::from),
-        write_stalls,
-        dependencies,
+        has_only_deletions: spec.deletions.is_some() && super::deletions::is_alone_in(object),
     };
     Ok(Policy { active_limits: limits::limits_set_by(&policy), ..policy })
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use super::compile::{Policy, PolicySet};
 use super::protects::ProtectedSelector;
 use super::unlisted::{self, UnlistedTarget};
-use super::{PolicyCase, ReasonCode, Violation};
+use super::{PolicyCase, Reason, Violation};
 use crate::api::policy::limits::Primary;
 use crate::base::object::ObjectRef;
 use crate::chaos::{self, Experiment, Fault, FaultTarget, Lifetime, Target, Tool};
@@ -359,7 +359,7 @@ impl<'a> LimitContext<'a> {
     }
 
     /// Returns a violation of this policy with empty details, for the caller to fill in.
-    pub(super) fn violation(&self, reason: ReasonCode, limit: &str) -> Violation {
+    pub(super) fn violation(&self, reason: Reason, limit: &str) -> Violation {
         Violation {
             policy: self.policy.name.clone(),
             limit: limit.to_owned(),

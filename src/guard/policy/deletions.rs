@@ -5,23 +5,24 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::read::read_added;
 use super::{Enforcement, Policy, PolicySet, Violation};
-use crate::api::common::added::{DELETIONS, DeletionsSpec};
+use crate::api::policy::BlastRadiusPolicySpec;
+use crate::api::policy::deletions::DeletionsSpec;
 use crate::base::object::{Object, ObjectRef, Unreadable};
 use crate::base::request::User;
 use crate::model::assessment::DEFAULT_BACKUP_MAX_AGE;
 use crate::model::inventory::{Group, Inventory};
 
-pub(super) fn compile(object: &Object, errors: &mut Vec<Unreadable>) -> Option<DeletionsSpec> {
-    let deletions: Option<DeletionsSpec> = read_added(object, DELETIONS, errors);
-    let conditions = object.spec().get("matchConditions");
-    if deletions.is_some() && conditions.items().is_ok_and(|all| !all.is_empty()) {
+pub(super) fn validate(
+    object: &Object,
+    spec: &BlastRadiusPolicySpec,
+    errors: &mut Vec<Unreadable>,
+) {
+    if spec.deletions.is_some() && !spec.match_conditions.is_empty() {
         let accepted =
             "no match conditions in a policy with spec.deletions, because they describe chaos";
-        errors.push(conditions.unreadable(accepted));
+        errors.push(object.spec().get("matchConditions").unreadable(accepted));
     }
-    deletions
 }
 
 /// Whether a policy restricts nothing but deletions. The API server fills in defaults, which restrict nothing.

@@ -2,9 +2,9 @@
 //! the verdict, so that every drain can finish.
 
 use super::{
-    Enforcement, Maintenance, PolicyCase, PolicySet, ReasonCode, Violation, applicable_policies,
+    Enforcement, Maintenance, PolicyCase, PolicySet, Reason, Violation, applicable_policies,
 };
-use crate::api::common::added::Strictness;
+use crate::api::policy::Strictness;
 use crate::api::reason_traits::Resolution;
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
@@ -17,10 +17,10 @@ use crate::model::inventory::{Inventory, PodId};
 fn resolution(violation: &Violation, inventory: &Inventory) -> Resolution {
     let lag = || inventory.group(violation.group?).database.as_ref()?.lag;
     // A standby whose lag is known can catch up by itself.
-    if violation.code() == ReasonCode::ReplicationLagExceeded && lag().is_some() {
+    if violation.reason == Reason::ReplicationLagExceeded && lag().is_some() {
         return Resolution::OwnRemedy;
     }
-    violation.code().traits().ends_with
+    violation.reason.traits().ends_with
 }
 
 impl PolicySet {

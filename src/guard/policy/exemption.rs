@@ -6,11 +6,10 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::account::{matches_glob, matches_user};
 use super::context::starts_later;
-use super::read::read_added;
-use super::{Policy, PolicyCase, PolicySet, ReasonCode, Requester, Violation};
-use crate::api::common::added::{ExemptionScope, ONLY, OVERRIDE, OverrideSpec};
+use super::{Policy, PolicyCase, PolicySet, Reason, Requester, Violation};
 use crate::api::common::values::ActionName;
 use crate::api::policy::GROUP;
+use crate::api::policy::exemption::ExemptionScope;
 use crate::api::policy::exemption::ExemptionSpec;
 use crate::api::policy::permit;
 use crate::base::identity::{self, APPROVER, AUTHOR};
@@ -47,7 +46,6 @@ pub struct Exemption {
     pub name: String,
     spec: ExemptionSpec,
     only: ExemptionScope,
-    pub(super) overrides: Option<OverrideSpec>,
     pub(crate) created: Option<Timestamp>,
     pub(crate) author: Option<String>,
     pub(crate) approver: Option<String>,
@@ -58,9 +56,7 @@ pub struct Exemption {
 impl Exemption {
     pub(super) fn compile(object: &Object, spec: ExemptionSpec) -> Result<Self, Vec<Unreadable>> {
         let mut errors = validate(object, &spec);
-        let only = read_added(object, ONLY, &mut errors);
-        let overrides: Option<OverrideSpec> = read_added(object, OVERRIDE, &mut errors);
-        if overrides.is_some() {
+        if spec.overrides.is_some() {
             errors.extend(super::overrides::validate(object, &spec));
         }
         if !errors.is_empty() {
@@ -68,9 +64,8 @@ impl Exemption {
         }
         Ok(Self {
             name: object.reference().name.clone(),
+            only: spec.only.clone().unwrap_or_default(),
             spec,
-            only,
-            overrides,
             created: object
                 .at(&["metadata", "creationTimestamp"])
                 .and_then(|time| time.as_str()?.parse().ok()),
@@ -126,7 +121,7 @@ impl Exemption {
         user: &User,
         now: Timestamp,
     ) -> bool {
-        if self.overrides.is_some() {
+        if self.spec.overrides.is_some() {
             return self.overrides_violation(violation, group, user, now);
         }
         let ExemptionScope { experiment, targets, actions } = &self.only;
@@ -191,12 +186,11 @@ impl Exemption {
     pub(super) fn opens_window(
         &self,
         policy: &str,
-        reason: ReasonCode,
+        reason: Reason,
         requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        let limit =
-            if reason == ReasonCode::Blackout { "windows.blackouts" } else { "windows.allow" };
+        let limit = if reason == Reason::Blackout { "windows.blackouts" } else { "windows.allow" };
         self.covers(policy, reason.name(), limit, now)
             && self.matches_object(requester.object)
             && self.matches_user(requester.user)
@@ -223,7 +217,7 @@ impl Exemption {
             return Some(KEEPS_INJECTING);
         }
         let mut permits = self.spec.permits.iter();
-        if permits.any(|it| it.0 == ReasonCode::DurationMissing.name()) {
+        if permits.any(|it| it.0 == Reason::DurationMissing.name()) {
             return None;
         }
         let mut faults = experiment.faults.iter();

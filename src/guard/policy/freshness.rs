@@ -1,6 +1,6 @@
 //! Compares the assessment of a database with the thresholds of a [`BackupRule`].
 
-use super::ReasonCode;
+use super::Reason;
 use crate::api::common::values::DurationString;
 use crate::api::policy::limits::BackupRule;
 use crate::base::calendar::format_duration;
@@ -10,7 +10,7 @@ use crate::model::inventory::Inventory;
 /// A requirement that the backups of a database do not meet, or are not known to meet.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct BackupProblem {
-    pub(crate) reason: ReasonCode,
+    pub(crate) reason: Reason,
     pub(crate) limit: &'static str,
     pub(crate) measured: String,
     pub(crate) permitted: String,
@@ -21,7 +21,7 @@ pub(crate) struct BackupProblem {
 impl BackupProblem {
     fn unknown(message: String) -> Self {
         Self {
-            reason: ReasonCode::BackupUnknown,
+            reason: Reason::BackupUnknown,
             limit: "database.backup.onUnknown",
             measured: "unknown".to_owned(),
             permitted: "a known backup".to_owned(),
@@ -50,7 +50,7 @@ impl BackupRule {
             return Some(BackupProblem::unknown(message));
         }
         Some(BackupProblem {
-            reason: ReasonCode::BackupStale,
+            reason: Reason::BackupStale,
             limit: "database.backup.maxAge",
             measured: if let Problem::Stale { age, .. } = problem {
                 format_seconds(age)
@@ -71,7 +71,7 @@ impl BackupRule {
         let limit = self.thresholds().max_archive_lag;
         let group = database.group;
         let impossible = |message, remedy| BackupProblem {
-            reason: ReasonCode::BackupStale,
+            reason: Reason::BackupStale,
             limit: "database.backup.requirePointInTime",
             measured: "false".to_owned(),
             permitted: "true".to_owned(),
@@ -134,7 +134,7 @@ impl BackupRule {
             }
         };
         Some(BackupProblem {
-            reason: ReasonCode::RestoreTestStale,
+            reason: Reason::RestoreTestStale,
             limit: "database.backup.maxRestoreTestAge",
             measured,
             permitted,

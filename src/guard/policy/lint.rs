@@ -49,7 +49,9 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     let is_complete = |it: &&PolicySet| it.broken().is_empty() && !it.is_outdated();
     if known.iter().all(is_complete) {
         let known: Vec<&Policy> = known.iter().flat_map(|it| it.policies()).collect();
-        for exemption in own.exemptions().iter().filter(|exemption| exemption.overrides.is_none()) {
+        for exemption in
+            own.exemptions().iter().filter(|exemption| exemption.spec().overrides.is_none())
+        {
             lints.extend(unknown_policies(exemption, &known));
             lints.extend(unknown_permits(exemption, &known));
         }

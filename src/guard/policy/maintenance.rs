@@ -4,8 +4,8 @@
 use super::accepted_risks::is_accepted;
 use super::accepted_risks::reason::Reason as Risk;
 use super::context::LimitContext;
-use super::{Enforcement, Policy, PolicyCase, PolicySet, ReasonCode, Violation};
-use crate::api::common::added::JudgeAs;
+use super::{Enforcement, Policy, PolicyCase, PolicySet, Reason, Violation};
+use crate::api::policy::drains::JudgeAs;
 use crate::api::policy::limits::Primary;
 use crate::model::assessment::{Assessment, Outage, RemovalHazard};
 use crate::model::inventory::{ACCEPT_RISK, GroupId, Inventory, PodId};
@@ -100,13 +100,13 @@ impl<'a> Maintenance<'a> {
 
     /// Whether a failing log archive causes a violation by a standby, which archives nothing.
     fn comes_from_archive(self, violation: &Violation) -> bool {
-        let code = violation.code();
-        let follows = [ReasonCode::BackupStale, ReasonCode::BackupUnknown].contains(&code)
-            || code == ReasonCode::DatabaseUnhealthy && self.database.instability().is_none();
+        let code = violation.reason;
+        let follows = [Reason::BackupStale, Reason::BackupUnknown].contains(&code)
+            || code == Reason::DatabaseUnhealthy && self.database.instability().is_none();
         follows && self.database.archive_failure().is_some() && !self.takes_primary()
     }
 
-    fn violation(self, context: &LimitContext<'_>, code: ReasonCode, message: String) -> Violation {
+    fn violation(self, context: &LimitContext<'_>, code: Reason, message: String) -> Violation {
         Violation { message, group: Some(self.group), ..context.violation(code, LIMIT) }
     }
 
@@ -127,7 +127,7 @@ impl<'a> Maintenance<'a> {
                 "dump the data first; then accept its loss with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
                 risk.name()
             ),
-            ..self.violation(context, ReasonCode::DeletionUnconfirmed, message)
+            ..self.violation(context, Reason::DeletionUnconfirmed, message)
         })
     }
 
@@ -216,7 +216,7 @@ pub(crate) fn describe_hazard(
     database: Assessment<'_>,
     members: &[PodId],
     inventory: &Inventory,
-) -> (ReasonCode, String) {
+) -> (Reason, String) {
     let group = database.group;
     let name = |member: &PodId| inventory.pod(*member).name.as_str();
     let names = members.iter().map(name).collect::<Vec<_>>().join(" and ");
@@ -229,28 +229,28 @@ pub(crate) fn describe_hazard(
                 ("are the only healthy members", "they are")
             };
             (
-                ReasonCode::QuorumLost,
+                Reason::QuorumLost,
                 format!("{names} {are} of {group}, which is down until {they} back"),
             )
         }
         RemovalHazard::Outage(Outage::NoQuorum) => {
-            (ReasonCode::QuorumLost, format!("{group} loses its quorum without {names}"))
+            (Reason::QuorumLost, format!("{group} loses its quorum without {names}"))
         }
         RemovalHazard::Outage(Outage::NoSuccessor) => (
-            ReasonCode::PrimaryAtRisk,
+            Reason::PrimaryAtRisk,
             format!("{primary} is the primary of {group}, and no standby can take over"),
         ),
         RemovalHazard::Unsettled(cause) => {
-            (ReasonCode::DatabaseUnhealthy, format!("{group} cannot spare a member now: {cause}"))
+            (Reason::DatabaseUnhealthy, format!("{group} cannot spare a member now: {cause}"))
         }
         RemovalHazard::Failover => (
-            ReasonCode::PrimaryAtRisk,
+            Reason::PrimaryAtRisk,
             format!(
                 "{primary} is the primary of {group}, so writes stop until a standby has taken over"
             ),
         ),
         RemovalHazard::UnknownPrimary => (
-            ReasonCode::PrimaryAtRisk,
+            Reason::PrimaryAtRisk,
             format!("the primary of {group} is unknown, and may be {names}"),
         ),
     }

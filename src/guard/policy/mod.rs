@@ -44,9 +44,7 @@ mod closed_windows;
 mod fixture;
 
 pub use crate::api::crds::{crds, tidied};
-#[allow(clippy::disallowed_types, reason = "callers of the library use it")]
 pub use crate::api::reason::Reason;
-pub(crate) use crate::api::reason::ReasonCode;
 pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
 pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_for};
 pub use compile::{Policy, PolicyError, PolicySet};
@@ -59,12 +57,13 @@ pub(crate) use limits::caveats;
 pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
+pub(crate) use overrides::Override;
 pub(crate) use overrides::command as override_command;
 pub(crate) use profile::{profile_errors, profile_state};
 pub use protects::ProtectedSelector;
 pub(crate) use protects::WORKLOAD_KINDS;
 pub use read::read;
-pub(crate) use read::{compile_spec, read_added, schema_errors};
+pub(crate) use read::{compile_spec, schema_errors};
 pub(crate) use spelling::{did_you_mean, nearest};
 pub(crate) use teams::consent_remedy;
 pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
@@ -199,7 +198,7 @@ fn evaluate_dependencies(
 
 fn sort_key(violation: &Violation) -> impl Ord + '_ {
     let Violation { policy, group, limit, field, message, .. } = violation;
-    (violation.code().report_order(), policy, *group, limit, field, message)
+    (violation.reason.report_order(), policy, *group, limit, field, message)
 }
 
 #[cfg(test)]
@@ -227,13 +226,13 @@ mod tests {
             evaluate(&PolicySet::compile(objects).unwrap(), &fixture.case())
         };
         let first = violations_of(&objects);
-        let summary = first.iter().map(|it| (it.policy.as_str(), it.code(), it.enforcement));
+        let summary = first.iter().map(|it| (it.policy.as_str(), it.reason, it.enforcement));
         assert_eq!(
             summary.collect::<Vec<_>>(),
             [
-                ("b", ReasonCode::MinHealthyBreached, Enforcement::Deny),
-                ("a", ReasonCode::MaxShareExceeded, Enforcement::Warn),
-                ("b", ReasonCode::MaxShareExceeded, Enforcement::Deny),
+                ("b", Reason::MinHealthyBreached, Enforcement::Deny),
+                ("a", Reason::MaxShareExceeded, Enforcement::Warn),
+                ("b", Reason::MaxShareExceeded, Enforcement::Deny),
             ]
         );
         objects.reverse();

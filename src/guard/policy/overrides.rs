@@ -9,8 +9,9 @@ use jiff::Timestamp;
 
 use super::account::matches_user;
 use super::{Enforcement, Exemption, Maintenance, PolicyCase, PolicySet, Violation};
-use crate::api::common::added::{DeletionsSpec, Override, OverrideSpec};
+use crate::api::policy::deletions::DeletionsSpec;
 use crate::api::policy::exemption::ExemptionSpec;
+use crate::api::policy::exemption::OverrideSpec;
 use crate::base::object::{Object, Unreadable, escape_to_one_line};
 use crate::base::request::User;
 use crate::base::shell::shell_quote;
@@ -22,6 +23,22 @@ pub(crate) const MAX_VALIDITY: Duration = Duration::from_hours(24);
 pub(crate) const ANY: &str = "*";
 /// The one entry of its `permits`.
 pub(crate) const PERMIT: &str = "Override";
+
+/// An override as commands and pages show it.
+#[derive(Debug, Clone, PartialEq, serde::Serialize)]
+pub(crate) struct Override {
+    pub(crate) name: String,
+    /// What it admits, and for which databases.
+    pub(crate) effect: String,
+    pub(crate) author: Option<String>,
+    pub(crate) approver: Option<String>,
+    /// How to get the approval of a second person, while a policy requires one.
+    pub(crate) pending: Option<String>,
+    pub(crate) reason: String,
+    pub(crate) until: Timestamp,
+    /// Empty if it covers all.
+    pub(crate) namespaces: Vec<String>,
+}
 
 impl Override {
     pub(crate) fn end_command(&self) -> String {
@@ -73,7 +90,7 @@ pub(super) fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable>
 
 impl Exemption {
     pub(crate) fn as_override(&self) -> Option<Override> {
-        let OverrideSpec { database, data } = self.overrides.as_ref()?;
+        let OverrideSpec { database, data } = self.spec().overrides.as_ref()?;
         let spec = self.spec();
         let namespaces = spec.objects.namespaces.clone().unwrap_or_default();
         let databases = database.as_deref().unwrap_or("every database");
@@ -96,7 +113,8 @@ impl Exemption {
     /// Whether it is an override that covers a database.
     fn overrides_for(&self, group: &Group) -> bool {
         let namespaces = self.spec().objects.namespaces.as_ref();
-        self.overrides
+        self.spec()
+            .overrides
             .as_ref()
             .is_some_and(|own| own.database.iter().all(|name| group.name == *name))
             && namespaces.is_none_or(|names| names.iter().any(|name| group.namespace == *name))
@@ -117,7 +135,7 @@ impl Exemption {
     }
 
     fn overrides_data(&self) -> bool {
-        self.overrides.as_ref().is_some_and(|own| own.data)
+        self.spec().overrides.as_ref().is_some_and(|own| own.data)
     }
 }
 
@@ -156,7 +174,11 @@ impl PolicySet {
         let lifts = |exemption: &&Exemption| {
             let spec = exemption.spec();
             let needs_two = rule.second_person || self.guarding_exemptions().next().is_some();
-            exemption.overrides.as_ref().is_some_and(|own| own.data && own.database.is_none())
+            exemption
+                .spec()
+                .overrides
+                .as_ref()
+                .is_some_and(|own| own.data && own.database.is_none())
                 && exemption.is_active(now)
                 && spec
                     .objects
@@ -237,7 +259,7 @@ impl Maintenance<'_> {
             .iter_mut()
             .filter(|found| found.exempted_by.is_none() && found.enforcement == Enforcement::Deny)
             .collect();
-        let Some(last) = denials.last().map(|denial| (denial.code(), denial.limit.clone())) else {
+        let Some(last) = denials.last().map(|denial| (denial.reason, denial.limit.clone())) else {
             return;
         };
         let advice = match unapproved {
@@ -250,7 +272,7 @@ impl Maintenance<'_> {
             ),
         };
         // Violations of several policies are shown once if their remedies are the same.
-        denials.retain(|denial| (denial.code(), &denial.limit) == (last.0, &last.1));
+        denials.retain(|denial| (denial.reason, &denial.limit) == (last.0, &last.1));
         for denial in denials {
             let separator = if denial.remedy.is_empty() { "" } else { "\n" };
             denial.remedy = format!("{}{separator}{advice}", denial.remedy);

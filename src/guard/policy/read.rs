@@ -1,14 +1,10 @@
 //! Deserializes the spec of a firebreak resource, and reports all of its errors at once.
 
-use std::borrow::Cow;
-
-use serde::Deserialize as _;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
 use super::spelling::did_you_mean;
 use super::structure;
-use crate::api::common::added;
 use crate::api::crds::spec_schema;
 use crate::api::policy::{GROUP, VERSION};
 use crate::base::object::{Object, Unreadable};
@@ -35,12 +31,12 @@ pub(crate) fn compile_spec<S: DeserializeOwned, T>(
 ) -> Result<T, Vec<Unreadable>> {
     let mut errors = header_errors(object);
     let written = object.spec().value().filter(|_| errors.is_empty());
-    if let Some(spec) = written.and_then(|it| S::deserialize(&*without_added(object, it)).ok()) {
+    if let Some(spec) = written.and_then(|spec| S::deserialize(spec).ok()) {
         return compile(object, spec);
     }
     let repaired = repair(object, &mut errors);
     let spec = repaired.spec().value().unwrap_or(&Value::Null);
-    let later = match serde_path_to_error::deserialize(&*without_added(object, spec)) {
+    let later = match serde_path_to_error::deserialize(spec) {
         Ok(spec) => match compile(&repaired, spec) {
             Ok(compiled) if errors.is_empty() => return Ok(compiled),
             result => result.err().unwrap_or_default(),
@@ -51,39 +47,6 @@ pub(crate) fn compile_spec<S: DeserializeOwned, T>(
     let later: Vec<Unreadable> = later.into_iter().filter(is_new).collect();
     errors.extend(later);
     Err(errors)
-}
-
-/// Returns the spec of an object without the fields that its struct lacks.
-fn without_added<'v>(object: &Object, spec: &'v Value) -> Cow<'v, Value> {
-    let mut spec = Cow::Borrowed(spec);
-    for pointer in added::fields_of(&object.reference().kind) {
-        if spec.pointer(pointer).is_some()
-            && let Some((parent, field)) = pointer.rsplit_once('/')
-            && let Some(Value::Object(fields)) = spec.to_mut().pointer_mut(parent)
-        {
-            fields.remove(field);
-        }
-    }
-    spec
-}
-
-/// Deserializes a field that the struct of an object's spec lacks. An invalid one adds to `errors`.
-pub(crate) fn read_added<T: DeserializeOwned + Default>(
-    object: &Object,
-    pointer: &'static str,
-    errors: &mut Vec<Unreadable>,
-) -> T {
-    let field = pointer.split('/').skip(1).fold(object.spec(), |parent, key| parent.get(key));
-    let parsed = Option::<T>::deserialize(field.value().unwrap_or(&Value::Null));
-    if let Err(error) = &parsed {
-        let mut found = schema_errors(object);
-        if found.is_empty() {
-            found.push(Unreadable::new(field.path(), error.to_string(), ""));
-        }
-        found.retain(|problem| !errors.contains(problem));
-        errors.extend(found);
-    }
-    parsed.ok().flatten().unwrap_or_default()
 }
 
 /// Returns the errors that the schema of its CRD finds in a firebreak resource.

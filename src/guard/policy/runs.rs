@@ -25,7 +25,10 @@ fn is_of_run(request: &Request) -> bool {
 impl Policy {
     /// Returns the limit on hitting a primary that binds this request, if it has database limits.
     pub(super) fn primary_for(&self, request: &Request) -> Option<Primary> {
-        let general = self.limits.database.as_ref()?.primary;
-        Some(self.primary_in_runs.filter(|_| is_of_run(request)).unwrap_or(general))
+        let limits = self.database_limits()?;
+        match limits.primary_in_runs {
+            Some(limit) if is_of_run(request) => Some(limit),
+            _ => Some(limits.primary),
+        }
     }
 }

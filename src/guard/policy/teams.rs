@@ -3,9 +3,9 @@
 use std::borrow::Cow;
 
 use super::context::{LimitContext, ReachedGroup};
-use super::read::read_added;
-use super::{Enforcement, Policy, PolicySet, ReasonCode, Violation};
-use crate::api::common::added::{Approvable, TEAMS, TeamsSpec};
+use super::{Enforcement, Policy, PolicySet, Reason, Violation};
+use crate::api::policy::BlastRadiusPolicySpec;
+use crate::api::policy::teams::{Approvable, TeamsSpec};
 use crate::base::gitops::{self, Deployer};
 use crate::base::object::{Object, Unreadable};
 use crate::base::selector_text::is_dns_label;
@@ -14,10 +14,10 @@ use crate::model::inventory::{Group, Inventory, TRUSTED_NAMESPACES};
 
 pub(super) fn compile(
     object: &Object,
-    enforcement: Enforcement,
+    spec: &BlastRadiusPolicySpec,
     errors: &mut Vec<Unreadable>,
 ) -> TeamsSpec {
-    let teams: TeamsSpec = read_added(object, TEAMS, errors);
+    let teams = spec.teams.clone().unwrap_or_default();
     let fields = object.spec().get("teams").get("trustedNamespaces").items().unwrap_or_default();
     errors.extend(
         fields
@@ -26,7 +26,8 @@ pub(super) fn compile(
             .filter(|(_, name)| !is_dns_label(name))
             .map(|(field, _)| field.unreadable("the name of a namespace")),
     );
-    let enforcement = teams.enforcement.map_or(enforcement, Into::into);
+
+    let enforcement = Enforcement::from(teams.enforcement.unwrap_or(spec.enforcement));
     if enforcement == Enforcement::Deny { teams } else { TeamsSpec::default() }
 }
 
@@ -152,7 +153,7 @@ pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation>
             measured: access.account().to_owned(),
             group: Some(reached.impact.group),
             enforcement: Enforcement::Deny,
-            ..context.violation(ReasonCode::AccountDenied, "teams.isolate")
+            ..context.violation(Reason::AccountDenied, "teams.isolate")
         })
     };
     context.reached.iter().filter_map(violation).collect()
@@ -192,7 +193,7 @@ pub(super) fn missing_consent(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: source.clone(),
             group: Some(reached.impact.group),
             enforcement: Enforcement::Deny,
-            ..context.violation(ReasonCode::AccountDenied, "teams.requireConsent")
+            ..context.violation(Reason::AccountDenied, "teams.requireConsent")
         })
     };
     context.reached.iter().filter_map(violation).collect()

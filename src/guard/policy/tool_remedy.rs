@@ -4,7 +4,7 @@
 use super::context::LimitContext;
 use super::remedy::{LargestFault, Remedy};
 use super::violation::quantity;
-use super::{ReasonCode, Violation};
+use super::{Reason, Violation};
 use crate::base::calendar::format_duration;
 use crate::chaos::{
     self, Action, Fault, FaultTarget, Mode, Overlap, Spillover, Target, Tool, honors_blade_timeout,
@@ -33,16 +33,16 @@ const CORRUPTION: &str = "NETWORK_PACKET_CORRUPTION_PERCENTAGE";
 /// Replaces the field and the remedy of a violation if its tool needs others.
 pub(super) fn adapt(context: &LimitContext<'_>, violation: Violation) -> Violation {
     let remedy = limit_memory(context, &violation).or_else(|| {
-        let is = |reasons: &[ReasonCode]| reasons.contains(&violation.code());
-        if is(&[ReasonCode::PrimaryAtRisk, ReasonCode::StandbysTooFew]) {
+        let is = |reasons: &[Reason]| reasons.contains(&violation.reason);
+        if is(&[Reason::PrimaryAtRisk, Reason::StandbysTooFew]) {
             spare_primary(context, &violation)
-        } else if is(&[ReasonCode::DurationMissing, ReasonCode::DurationExceeded]) {
+        } else if is(&[Reason::DurationMissing, Reason::DurationExceeded]) {
             shorten(context, &violation)
-        } else if is(&[ReasonCode::IntensityExceeded]) {
+        } else if is(&[Reason::IntensityExceeded]) {
             weaken(context, &violation)
         } else {
             let object = &context.case.experiment.object;
-            let is_own = is(&[ReasonCode::Unresolvable]) && !violation.field.is_empty();
+            let is_own = is(&[Reason::Unresolvable]) && !violation.field.is_empty();
             (is_own && chaos::is_unsupported(object)).then(|| at("spec", UNSUPPORTED_REMEDY))
         }
     });
@@ -231,7 +231,7 @@ fn shorten(context: &LimitContext<'_>, violation: &Violation) -> Option<Remedy> 
     let experiment = context.case.experiment;
     let mut faults = experiment.faults.iter();
     let fault = faults.find(|it| it.duration_field == violation.field)?;
-    let is_endless = violation.code() == ReasonCode::DurationMissing;
+    let is_endless = violation.reason == Reason::DurationMissing;
     let permitted = &violation.permitted;
     let no_timer = "the tool never ends this fault by itself; use another fault, or create an \
         Exemption that permits DurationMissing";

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Policy, PolicyCase, PolicySet, ReasonCode, Violation, evaluate, exemption};
+use super::{Policy, PolicyCase, PolicySet, Reason, Violation, evaluate, exemption};
 use crate::model::inventory::GroupId;
 
 /// Returns the violations that the evidence in an object causes for protected databases.
@@ -71,6 +71,6 @@ fn summarize(
                 .to_owned(),
         enforcement: policy.enforcement.min(policy.suspected_chaos),
         group,
-        ..Violation::new(ReasonCode::SuspectedChaos)
+        ..Violation::new(Reason::SuspectedChaos)
     })
 }

@@ -1,21 +1,22 @@
 //! `spec.updates` of a policy.
 
-use super::read::read_added;
 use super::{Enforcement, Policy, PolicySet};
-use crate::api::common::added::{Strictness, UPDATES, UpdatesSpec};
+use crate::api::policy::{BlastRadiusPolicySpec, Strictness};
 use crate::base::object::{Object, Unreadable};
 use crate::model::inventory::{Group, Inventory};
 
 /// The limit that its violations name.
 pub(crate) const UPDATES_LIMIT: &str = "updates";
 
-pub(super) fn compile(object: &Object, errors: &mut Vec<Unreadable>) -> Strictness {
-    let UpdatesSpec { when_harmful } = read_added(object, UPDATES, errors);
-    let conditions = object.spec().get("matchConditions");
-    if when_harmful == Some(Strictness::Deny) && conditions.items().is_ok_and(|all| !all.is_empty())
-    {
+pub(super) fn compile(
+    object: &Object,
+    spec: &BlastRadiusPolicySpec,
+    errors: &mut Vec<Unreadable>,
+) -> Strictness {
+    let when_harmful = spec.updates.and_then(|updates| updates.when_harmful);
+    if when_harmful == Some(Strictness::Deny) && !spec.match_conditions.is_empty() {
         let accepted = "no match conditions in a policy that denies harmful updates, because they describe chaos";
-        errors.push(conditions.unreadable(accepted));
+        errors.push(object.spec().get("matchConditions").unreadable(accepted));
     }
     when_harmful.unwrap_or_default()
 }

@@ -1,12 +1,6 @@
 //! Violations of limits and rules.
 
-#![allow(
-    clippy::disallowed_types,
-    clippy::disallowed_fields,
-    reason = "this file converts between `ReasonCode` and the public fields"
-)]
-
-use super::{Reason, ReasonCode};
+use super::Reason;
 use crate::api::policy::EnforcementAction;
 use crate::api::policy::permit;
 use crate::model::inventory::GroupId;
@@ -44,8 +38,8 @@ impl From<EnforcementAction> for Enforcement {
 pub struct Violation {
     /// Machine-readable reason. A rule may override it; see [`Violation::reason_name`].
     pub reason: Reason,
-    /// The custom reason that the policy sets for a rule, or a built-in one that refines `reason`.
-    pub own_reason: Option<String>,
+    /// The custom reason that the policy sets for a rule.
+    pub custom_reason: Option<String>,
     /// Name of the policy. Empty if the denial does not depend on a policy.
     pub policy: String,
     /// Name of the limit as written in the policy, such as `maxSharePercent`. For a rule, `rule`
@@ -73,8 +67,8 @@ impl Violation {
     /// Returns the permit that lifts this violation and the fewest others.
     pub(crate) fn narrowest_permit(&self) -> &str {
         let has_several_limits =
-            [ReasonCode::BackupStale, ReasonCode::IntensityExceeded, ReasonCode::RuleNotKept];
-        if has_several_limits.contains(&self.code()) && permit::is_valid(&self.limit) {
+            [Reason::BackupStale, Reason::IntensityExceeded, Reason::RuleNotKept];
+        if has_several_limits.contains(&self.reason) && permit::is_valid(&self.limit) {
             &self.limit
         } else {
             self.reason_name()
@@ -82,10 +76,10 @@ impl Violation {
     }
 
     /// Returns a violation with this reason that denies, and whose other fields are empty.
-    pub(crate) fn new(code: ReasonCode) -> Self {
+    pub(crate) fn new(reason: Reason) -> Self {
         Self {
-            reason: code.to_public(),
-            own_reason: ReasonCode::ADDED.contains(&code).then(|| code.name().to_owned()),
+            reason,
+            custom_reason: None,
             policy: String::new(),
             limit: String::new(),
             measured: String::new(),
@@ -99,21 +93,15 @@ impl Violation {
         }
     }
 
-    /// Returns the built-in reason, which is never a rule's custom one.
-    pub(crate) fn code(&self) -> ReasonCode {
-        let own = self.own_reason.as_deref().and_then(ReasonCode::named);
-        own.filter(|code| code.to_public() == self.reason).unwrap_or(self.reason.code())
-    }
-
     /// Whether it violates `spec.deletions`.
     pub(crate) fn is_about_deletion(&self) -> bool {
-        [ReasonCode::DeletionWithoutBackup, ReasonCode::DeletionUnconfirmed].contains(&self.code())
+        [Reason::DeletionWithoutBackup, Reason::DeletionUnconfirmed].contains(&self.reason)
     }
 
     /// Returns the machine-readable reason, which is the rule's custom reason if it has one.
     #[must_use]
     pub fn reason_name(&self) -> &str {
-        self.own_reason.as_deref().unwrap_or(self.reason.name())
+        self.custom_reason.as_deref().unwrap_or(self.reason.name())
     }
 
     /// Returns the policy and the violated limit or rule. The fingerprints of SARIF and GitLab
@@ -121,7 +109,7 @@ impl Violation {
     #[must_use]
     pub fn source(&self) -> String {
         let Self { policy, limit, .. } = self;
-        if limit == EVERY_LIMIT || self.code().is_from_cel() {
+        if limit == EVERY_LIMIT || self.reason.is_from_cel() {
             format!("policy {policy}, {limit}")
         } else {
             format!("policy {policy}, limit {limit}")
@@ -132,7 +120,7 @@ impl Violation {
     /// object itself is at fault, whatever the policies say.
     pub(crate) fn label_for(&self, policies: &[&str]) -> Option<String> {
         let limit = self.limit.as_str();
-        if self.policy.is_empty() || limit == EVERY_LIMIT && self.code().needs_no_policy() {
+        if self.policy.is_empty() || limit == EVERY_LIMIT && self.reason.needs_no_policy() {
             return None;
         }
         let policies = match policies {
@@ -141,7 +129,7 @@ impl Violation {
         };
         Some(match limit {
             EVERY_LIMIT | COMPILATION => policies,
-            _ if self.code().is_from_cel() => format!("{policies}, {limit}"),
+            _ if self.reason.is_from_cel() => format!("{policies}, {limit}"),
             _ => format!("{policies}, limit {limit}"),
         })
     }
@@ -174,22 +162,12 @@ mod tests {
     }
 
     #[test]
-    fn every_reason_survives_the_public_violation() {
-        for &code in ReasonCode::ALL {
-            let violation = Violation::new(code);
-            assert_eq!(violation.code(), code);
-            assert_eq!(violation.reason_name(), code.name());
-        }
-    }
-
-    #[test]
-    fn rule_with_the_name_of_an_added_reason_stays_a_rule() {
+    fn rule_with_the_name_of_a_built_in_reason_stays_a_rule() {
         let violation = Violation {
-            own_reason: Some("WritesCanStall".to_owned()),
-            ..Violation::new(ReasonCode::RuleNotKept)
+            custom_reason: Some("WritesCanStall".to_owned()),
+            ..Violation::new(Reason::RuleNotKept)
         };
-        assert_eq!(violation.code(), ReasonCode::RuleNotKept);
-        assert!(!ReasonCode::is_reserved("WritesCanStall"));
-        assert!(ReasonCode::is_reserved("QuorumLost"));
+        assert_eq!(violation.reason, Reason::RuleNotKept);
+        assert_eq!(violation.reason_name(), "WritesCanStall");
     }
 }

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 
-use super::{PolicySet, ReasonCode};
+use super::{PolicySet, Reason};
 use crate::api::policy::windows::{BlackoutSpec, Day, Hours, WindowsSpec};
 use crate::base::calendar::{
     AllowedHours, Blackout, BlackoutPeriod, ClosedReason, WindowError, Windows, zone,
@@ -166,10 +166,10 @@ impl PolicyWindows {
 }
 
 /// Returns the reason under which a closure is reported and can be exempted.
-pub(super) fn reason(by: &ClosedReason) -> ReasonCode {
+pub(super) fn reason(by: &ClosedReason) -> Reason {
     match by {
-        ClosedReason::OutsideHours => ReasonCode::OutsideWindow,
-        ClosedReason::Blackout(_) => ReasonCode::Blackout,
+        ClosedReason::OutsideHours => Reason::OutsideWindow,
+        ClosedReason::Blackout(_) => Reason::Blackout,
     }
 }
 

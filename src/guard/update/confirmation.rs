@@ -11,7 +11,7 @@ use super::harm::{Harm, WayPast};
 use super::version::CONFIRM_VERSION;
 use crate::base::request::Request;
 use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT, names};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::age_of;
 use crate::model::inventory::Group;
 
@@ -80,7 +80,7 @@ impl<'a> Confirmations<'a> {
         };
         has_version
             || self.reasons().contains(code.name())
-            || code == ReasonCode::DatabaseRemoved && self.gives_up_data()
+            || code == Reason::DatabaseRemoved && self.gives_up_data()
     }
 
     /// A user who has agreed to lose the data has agreed to start without it.
@@ -110,7 +110,7 @@ impl<'a> Confirmations<'a> {
                 }
                 // One annotation cannot name the versions of two databases.
                 WayPast::Version(_) | WayPast::Reason => {
-                    reasons.extend(harm.code().map(ReasonCode::name));
+                    reasons.extend(harm.code().map(Reason::name));
                 }
                 WayPast::Retry => {}
             }

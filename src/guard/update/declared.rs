@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::harm::Harm;
 use super::version::{Upgrade, Version};
 use crate::base::object::Object;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::is_cache;
 use crate::model::inventory::{Inventory, Origin, Quorum, RELEASE_KINDS, by_image};
 use crate::operators::{DatabaseOperator, values_at};
@@ -148,7 +148,7 @@ fn of_size(before: &Holding, after: &Holding, is_chart: bool) -> Option<Harm> {
     // An operator takes each member out of the quorum before it stops it. Whether a chart does is in its templates.
     if is_chart && before.needs_majority && to < needs {
         let harm = Harm::surprise(
-            ReasonCode::QuorumLost,
+            Reason::QuorumLost,
             format!(
                 "may leave its {engine} database with {to} of {from} members, below its quorum of {needs}"
             ),
@@ -171,7 +171,7 @@ fn of_backups(before: &Holding, after: &Holding) -> Option<Harm> {
 pub(super) fn backups_stopped(engine: &str, cause: Option<&str>) -> Harm {
     let cause = cause.map(|cause| format!(": {cause}")).unwrap_or_default();
     Harm::surprise(
-        ReasonCode::BackupsStopped,
+        Reason::BackupsStopped,
         format!("stops the backups of its {engine} database{cause}"),
         "keep its backup settings until something else has taken a backup of it",
     )

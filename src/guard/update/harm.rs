@@ -1,6 +1,6 @@
 //! One way in which a request leaves a database worse off.
 
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::GroupId;
 
 #[derive(Debug, Clone, PartialEq)]
@@ -22,9 +22,9 @@ pub(super) enum Weight {
     /// The author plainly asked for it, and can take it back.
     Intent,
     /// It may not happen, so it is never denied.
-    Doubt(ReasonCode),
+    Doubt(Reason),
     /// It cannot be undone, or leaves the database stuck.
-    Surprise(ReasonCode),
+    Surprise(Reason),
 }
 
 /// What admits a surprise, besides an override.
@@ -55,7 +55,7 @@ impl Harm {
     }
 
     pub(super) fn surprise(
-        code: ReasonCode,
+        code: Reason,
         effect: impl Into<String>,
         safe_way: impl Into<String>,
     ) -> Self {
@@ -65,7 +65,7 @@ impl Harm {
     /// Returns the harm of a server that would not find its data. The data itself stays on the old claim.
     pub(super) fn lost_volume(what: &str, engine: &str) -> Self {
         let harm = Self::surprise(
-            ReasonCode::DatabaseRemoved,
+            Reason::DatabaseRemoved,
             format!("{what} its {engine} database"),
             "the server would start without its data, so keep its claim and its paths, or copy the data first",
         );
@@ -83,7 +83,7 @@ impl Harm {
         }
     }
 
-    pub(super) fn code(&self) -> Option<ReasonCode> {
+    pub(super) fn code(&self) -> Option<Reason> {
         match self.weight {
             Weight::Intent => None,
             Weight::Doubt(code) | Weight::Surprise(code) => Some(code),

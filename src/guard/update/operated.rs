@@ -12,7 +12,7 @@ use super::resource;
 use super::version::{Upgrade, Version};
 use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 use crate::base::object::Object;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::{Archive, Assessment, Plan, archives_of};
 use crate::model::inventory::Inventory;
 use crate::operators::{DataFacts, DatabaseOperator, values_at};
@@ -173,7 +173,7 @@ fn of_unit(
     } else if new.without(&[]).outage().is_some() && old.without(&[]).outage().is_none() {
         let needs = new.without(&[]).needs();
         Harm::surprise(
-            ReasonCode::QuorumLost,
+            Reason::QuorumLost,
             format!(
                 "leaves its {engine} database with {} of the {needs} members that its quorum needs, so writes stop",
                 new.group.size
@@ -266,7 +266,7 @@ fn shared_archive(
                 .into_iter()
                 .find(|location| added.contains(location))?;
             Some(Harm::surprise(
-                ReasonCode::BackupArchiveShared,
+                Reason::BackupArchiveShared,
                 format!(
                     "has {own} write its log to {}, which is the archive of {other}",
                     location.path

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::change::Affected;
 use super::harm::Harm;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::{Inventory, Placing, PodId};
 
 /// Annotation by which kubectl and its plugins ask for a rolling restart.
@@ -67,7 +67,7 @@ impl Restart {
                 "restarts {}, which would stay Pending: its node {} {misfit}, and no other node can take it",
                 pod.name, pod.node_name
             );
-            let harm = Harm::surprise(ReasonCode::MemberUnschedulable, effect, safe_way);
+            let harm = Harm::surprise(Reason::MemberUnschedulable, effect, safe_way);
             Some(harm.doubtful_if(inventory.may_get_new_node(pod)).to(affected.id))
         })
     }

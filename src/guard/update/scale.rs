@@ -6,7 +6,7 @@ use super::change::{Affected, Change};
 use super::harm::Harm;
 use crate::base::object::Object;
 use crate::guard::deletion::{self, name_list};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::{Outage, Outlook};
 use crate::model::inventory::{EngineFacts, Pod, PodId};
 
@@ -70,7 +70,7 @@ pub(super) fn harm(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> 
         }
         Some(Outage::NoQuorum) => lost_quorum(change, affected, outlook, &gone),
         Some(Outage::NoMember | Outage::NoSuccessor) => Harm::surprise(
-            ReasonCode::PrimaryAtRisk,
+            Reason::PrimaryAtRisk,
             format!("stops {names}, and no member of {group} that stays can take over"),
             "first make a member that stays healthy, and the primary",
         ),
@@ -154,5 +154,5 @@ fn lost_quorum(
     } else {
         format!("takes the quorum from the voters of {group}, so writes stop")
     };
-    Harm::surprise(ReasonCode::QuorumLost, effect, safe_way)
+    Harm::surprise(Reason::QuorumLost, effect, safe_way)
 }

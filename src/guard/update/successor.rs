@@ -7,7 +7,7 @@ use crate::base::glob::Syntax;
 use crate::base::object::Object;
 use crate::base::shell::shell_quote;
 use crate::guard::deletion::{self, name_list};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::{split_ordinal, starts_from_data};
 use crate::model::inventory::{DataLayout, owner_kinds};
 use crate::operators::DatabaseOperator;
@@ -77,7 +77,7 @@ pub(super) fn harm(change: &Change<'_>) -> Option<Harm> {
     }
     let volumes = name_list(kept.iter().map(|(_, volume)| volume.name.as_str()));
     let harm = Harm::surprise(
-        ReasonCode::EmptySuccessor,
+        Reason::EmptySuccessor,
         format!(
             "creates an empty database in the place of a deleted one, whose data is in the kept volumes {volumes}"
         ),

@@ -4,7 +4,7 @@ use super::change::{Affected, Change};
 use super::harm::{Harm, WayPast};
 use super::scale;
 use crate::base::object::Object;
-use crate::guard::policy::{ReasonCode, describe_hazard, drain_command};
+use crate::guard::policy::{Reason, describe_hazard, drain_command};
 use crate::model::inventory::{DependencyRole, Group, GroupId, Inventory, PodId};
 use crate::operators::DatabaseOperator;
 
@@ -56,7 +56,7 @@ pub(super) fn of_pod(change: &Change<'_>) -> Vec<Harm> {
             databases.filter(|affected| affected.database.is_switching_over())
         {
             let harm = Harm::surprise(
-                ReasonCode::DependencyLost,
+                Reason::DependencyLost,
                 format!(
                     "takes the last pod of {}, without which the switchover of {} cannot finish",
                     dependency.name, database.group

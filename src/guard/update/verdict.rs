@@ -13,7 +13,7 @@ use crate::base::shell::shell_quote;
 use crate::guard::deletion;
 use crate::guard::judge::{self, Decision, Verdict};
 use crate::guard::policy::{
-    Enforcement, PolicySet, ReasonCode, UPDATES_LIMIT, Violation, override_command,
+    Enforcement, PolicySet, Reason, UPDATES_LIMIT, Violation, override_command,
 };
 use crate::model::inventory::{Group, GroupId, Inventory};
 use crate::operators::DatabaseOperator;
@@ -151,7 +151,7 @@ impl<'a> Case<'a> {
     fn violations(
         self,
         harm: &Harm,
-        code: ReasonCode,
+        code: Reason,
         rules: &[(&str, Enforcement)],
     ) -> Vec<Violation> {
         let mut violations = Vec::new();

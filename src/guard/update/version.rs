@@ -4,7 +4,7 @@ use serde_json::Value;
 
 use super::harm::{Harm, WayPast};
 use crate::base::object::Object;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::EngineFacts;
 
 /// Annotation with the major version to which a database's data is being moved on purpose.
@@ -150,7 +150,7 @@ impl Upgrade<'_> {
             "make sure that this is the major version that is running"
         };
         let effect = format!("may move {what} to another major version: {cause}");
-        let harm = Harm::surprise(ReasonCode::MajorVersionChanged, effect, safe_way);
+        let harm = Harm::surprise(Reason::MajorVersionChanged, effect, safe_way);
         Harm { way_past: WayPast::Version(UNPINNED.to_owned()), ..harm }.doubtful_if(!is_surprise)
     }
 }
@@ -168,7 +168,7 @@ fn moved(what: &str, from: &str, to: String, is_downgrade: bool) -> Harm {
     );
     Harm {
         way_past: WayPast::Version(to),
-        ..Harm::surprise(ReasonCode::MajorVersionChanged, effect, safe_way)
+        ..Harm::surprise(Reason::MajorVersionChanged, effect, safe_way)
     }
 }
 

@@ -6,7 +6,7 @@ use super::restart::Restart;
 use super::version::{Upgrade, Version};
 use super::{scale, support};
 use crate::base::object::Object;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::{ephemeral_engine, is_cache};
 use crate::model::inventory::{
     ClaimState, DataLayout, EngineFacts, Group, GroupId, PodId, by_image,
@@ -149,7 +149,7 @@ impl<'c> Rollout<'c> {
             [engine, new_engine].map(|engine| EngineFacts(engine).base_name());
         if old_name != new_name {
             return Some(Harm::surprise(
-                ReasonCode::MajorVersionChanged,
+                Reason::MajorVersionChanged,
                 format!(
                     "starts {new_name} on the data of its {old_name} database; it may not read that, or convert it for good"
                 ),
@@ -188,7 +188,7 @@ impl<'c> Rollout<'c> {
         let claim =
             *self.before.shared_claims().intersection(&self.after.shared_claims()).next()?;
         Some(Harm::surprise(
-            ReasonCode::VolumeShared,
+            Reason::VolumeShared,
             format!(
                 "starts a second server on the claim {claim} while the first one runs, which can corrupt the data"
             ),
@@ -239,7 +239,7 @@ fn second_replica(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> {
         return None;
     }
     let harm = Harm::surprise(
-        ReasonCode::VolumeShared,
+        Reason::VolumeShared,
         format!("runs {after} servers on the one claim {claim}, which can corrupt the data"),
         "more pods do not replicate by themselves; give each its own claim, with a StatefulSet or an operator",
     );
@@ -269,7 +269,7 @@ fn second_workload(change: &Change<'_>, own: &[Affected<'_>]) -> Option<Harm> {
             return None;
         }
         let harm = Harm::surprise(
-            ReasonCode::VolumeShared,
+            Reason::VolumeShared,
             format!(
                 "starts a second server on the claim {claim}, which can corrupt the data of {}",
                 database.group

@@ -233,7 +233,7 @@ fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(
             "bucket or endpointURL differs from storage.s3, so it has not been verified to accept WAL",
         ));
     }
-    if ctx.defaults.ca_key.is_some() && !configuration.get("endpointCA").is_set() {
+    if ctx.defaults.ca_key().is_some() && !configuration.get("endpointCA").is_set() {
         return Err(skip(BackupSkipReason::Storage, "has no endpointCA for storage.s3.caKey"));
     }
     for (secret, keys) in secret_keys_of(object_store) {

@@ -42,7 +42,7 @@ pub(in crate::operators) fn build_section(
     if s3.verify_tls == Some(false) {
         option("s3-verify-tls", "n");
     }
-    if let Some(key) = &ctx.defaults.ca_key {
+    if let Some(key) = ctx.defaults.ca_key() {
         // The operator mounts every key of the Secret in this directory.
         option("storage-ca-file", &format!("/etc/pgbackrest/conf.d/{key}"));
     }

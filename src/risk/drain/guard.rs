@@ -84,7 +84,7 @@ impl<'i> Guard<'i> {
             "the eviction of {}/{} is denied as {}: {}; {}",
             pod.namespace,
             pod.name,
-            violation.code().name(),
+            violation.reason.name(),
             violation.message,
             violation.remedy.lines().next().unwrap_or_default()
         ))

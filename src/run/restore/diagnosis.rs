@@ -2,10 +2,10 @@
 //! none of its text is quoted, except the name of a WAL segment.
 
 use jiff::Timestamp;
-use serde_json::{Value, json};
 
 use super::reason::{Ending, NO_BACKUP, POINT_IN_TIME_NOT_REACHED, RESTORE_FAILED};
 use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome};
+use crate::api::restore_test::{FailedDrill, RestoreTestSpec, TestedDatabase};
 
 /// A cause, and the messages with which PostgreSQL, Barman, pgBackRest and XtraBackup report it.
 struct Cause {
@@ -80,13 +80,16 @@ const SEGMENT_NAME_LEN: usize = 24;
 pub(crate) const DIAGNOSIS_CHECK: &str = "RestoreLog";
 
 /// Returns the spec of a RestoreTest for a drill that failed.
-pub(crate) fn failure_record(run: &str, status: &ExperimentRunStatus) -> Option<Value> {
+pub(crate) fn failure_record(run: &str, status: &ExperimentRunStatus) -> Option<RestoreTestSpec> {
     let check = status.checks.iter().find(|check| check.name == DIAGNOSIS_CHECK);
     record(run, status, check.map(|check| check.seen.as_str()))
 }
 
 /// Does the same for a stored run, which may be of a release that kept the diagnosis only in the message.
-pub(crate) fn stored_failure_record(run: &str, status: &ExperimentRunStatus) -> Option<Value> {
+pub(crate) fn stored_failure_record(
+    run: &str,
+    status: &ExperimentRunStatus,
+) -> Option<RestoreTestSpec> {
     let message = status.message.as_deref().unwrap_or_default();
     let cause = CAUSES.iter().find(|cause| {
         status.reason.as_deref() == Some(cause.reason) && message.contains(cause.message)
@@ -99,15 +102,31 @@ pub(crate) fn stored_failure_record(run: &str, status: &ExperimentRunStatus) -> 
 
 /// Only a diagnosis shows that the latest backup is unusable. A restore also fails for lack of
 /// memory, or for a mistake in its script.
-fn record(run: &str, status: &ExperimentRunStatus, diagnosis: Option<&str>) -> Option<Value> {
+fn record(
+    run: &str,
+    status: &ExperimentRunStatus,
+    diagnosis: Option<&str>,
+) -> Option<RestoreTestSpec> {
     let restore = status.restore.as_ref().filter(|_| status.outcome == Some(RunOutcome::Failed))?;
     let source = restore.source.as_ref()?;
     let damage = diagnosis.filter(|_| restore.point_in_time.is_none());
-    let field = if damage.is_some() { "failure" } else { "otherFailure" };
+
     // The run's message may quote the result of a query, and more people may read this.
     let message = damage.or(status.reason.as_deref());
-    Some(json!({"database": {"name": source.name, "uid": source.uid},
-        field: {"startedAt": restore.started_at, "run": run, "message": message}}))
+    let drill = FailedDrill {
+        started_at: Some(restore.started_at.0.to_string()),
+        run: Some(run.to_owned()),
+        message: message.map(str::to_owned),
+    };
+
+    let database = TestedDatabase { name: source.name.clone(), uid: source.uid.clone() };
+    let mut spec = RestoreTestSpec { database, ..RestoreTestSpec::default() };
+    if damage.is_some() {
+        spec.failure = Some(drill);
+    } else {
+        spec.other_failure = Some(drill);
+    }
+    Some(spec)
 }
 
 /// Returns the ending of a drill whose restore failed with this log, if the log shows why.

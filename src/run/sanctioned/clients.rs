@@ -1,33 +1,30 @@
 //! Static validation of objectives, load and evidence.
 
 use crate::api::crds::spec_schema;
-use crate::api::experiment::clients::{
-    EVIDENCE_PROBE, EvidenceProbe, LOAD, LoadSpec, OBJECTIVES, ObjectivesSpec,
-};
+use crate::api::experiment::clients::{LoadSpec, ObjectivesSpec};
 use crate::api::experiment::probe::{ProbeSpec, SqlProbeMode};
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::base::object::{Field, Object, Unreadable};
-use crate::guard::policy::{read_added, schema_errors};
+use crate::guard::policy::schema_errors;
 use crate::run::region;
 
 const WRITE_PROBE: &str = "an sql probe with mode WriteThenRead in spec.safety.probes";
 
-/// Returns the errors in the fields that the struct of the spec lacks.
+/// Returns the errors in `objectives`, `load` and `evidenceProbe`.
 pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<Unreadable> {
     if has_unknown_field(object) {
         return schema_errors(object);
     }
-    let mut errors = Vec::new();
-    let objectives: ObjectivesSpec = read_added(object, OBJECTIVES, &mut errors);
-    let load: Option<LoadSpec> = read_added(object, LOAD, &mut errors);
+
+    let objectives = spec.objectives.unwrap_or_default();
     let [objectives_field, load_field] = ["objectives", "load"].map(|name| object.spec().get(name));
     let probes = &spec.safety.probes;
-    let evidence: Option<EvidenceProbe> = read_added(object, EVIDENCE_PROBE, &mut errors);
     let rules = [
         (
             object.spec().get("evidenceProbe"),
-            evidence
-                .is_none_or(|EvidenceProbe(name)| probes.iter().any(|probe| probe.name == name)),
+            spec.evidence_probe
+                .as_ref()
+                .is_none_or(|name| probes.iter().any(|probe| probe.name == *name)),
             "the name of a probe in spec.safety.probes",
         ),
         (
@@ -58,10 +55,9 @@ pub(super) fn validate(object: &Object, spec: &SanctionedExperimentSpec) -> Vec<
     ];
     let broken = rules
         .into_iter()
-        .chain(load_rules(load, &load_field, probes))
+        .chain(load_rules(spec.load, &load_field, probes))
         .filter(|(_, holds, _)| !holds);
-    errors.extend(broken.map(|(field, _, expected)| field.unreadable(expected)));
-    errors
+    broken.map(|(field, _, expected)| field.unreadable(expected)).collect()
 }
 
 /// Returns each field of `load`, whether it is valid, and what it should be.

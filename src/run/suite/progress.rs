@@ -9,7 +9,6 @@ use serde_json::json;
 use super::experiments::short_hash;
 use super::{SUITE_LABEL, Suite, join_errors};
 use crate::api::common::values::Rfc3339Time;
-use crate::api::experiment::clients::ClientFields;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::experiment::suite::{DatabaseProgress, ProofState, StepProgress, StepSpec};
 use crate::backup::truncate_warning;
@@ -351,8 +350,7 @@ fn has_spec_of(stored: &Object, desired: &Object) -> bool {
     let read = |object| {
         policy::read(object).map(|spec| SanctionedExperimentSpec { suspend: false, ..spec }).ok()
     };
-    let clients = |object: &Object| ClientFields::of(&object.value()["spec"]);
-    read(stored) == read(desired) && clients(stored) == clients(desired)
+    read(stored) == read(desired)
 }
 
 /// Returns the experiment to create, or the stored one with the suite's fields restored.

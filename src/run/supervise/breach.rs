@@ -17,7 +17,7 @@ use crate::base::request::{Request, User};
 use crate::chaos::{self, Action, Experiment};
 use crate::guard::blast::{self, BlastRadius};
 use crate::guard::judge::{end_with_workflow, policy_independent};
-use crate::guard::policy::{self, PolicyCase, PolicySet, ReasonCode, Requester, Violation};
+use crate::guard::policy::{self, PolicyCase, PolicySet, Reason, Requester, Violation};
 use crate::model::assessment::MemberCount;
 use crate::model::inventory::{ActiveExperiment, GroupId, Inventory, PodId, Writer};
 use crate::run::pin::RUN_UID_LABEL;
@@ -73,7 +73,7 @@ pub(crate) fn breaches(
         };
         let mut violations = baseline.violations(&policies, case, active.started);
         if is_being_ended(it, chaos) {
-            violations.retain(|violation| violation.code() != ReasonCode::DurationMissing);
+            violations.retain(|violation| violation.reason != Reason::DurationMissing);
         }
         violations.extend(blackouts(&policies, case, &chaos.lineage(it).collect::<Vec<_>>()));
         found.extend(violations.into_iter().map(|violation| Breach {
@@ -147,13 +147,13 @@ impl Baseline {
     /// Whether a violation rests on a primary that is not known. A fault on the primary causes that.
     fn lacks_primary(&self, violation: &Violation) -> bool {
         let database = violation.group.and_then(|id| self.inventory.group(id).database.as_deref());
-        let code = violation.code();
+        let code = violation.reason;
         database.is_some_and(|database| match database.writer {
             Writer::Known(_) => false,
             // Where every member writes, there are no standbys, and commits can still stall.
-            Writer::Any { .. } => code == ReasonCode::StandbysTooFew,
+            Writer::Any { .. } => code == Reason::StandbysTooFew,
             Writer::Untold { .. } => {
-                [ReasonCode::StandbysTooFew, ReasonCode::WritesCanStall].contains(&code)
+                [Reason::StandbysTooFew, Reason::WritesCanStall].contains(&code)
             }
         })
     }
@@ -169,7 +169,7 @@ impl Baseline {
             let groups = reached.filter(|group| violation.group.is_none_or(|own| own == *group));
             let victims_exist = || !groups.clone().any(|group| self.removed.contains_key(&group));
             let another_is_down = || groups.clone().any(|group| self.other_failures(group) > 0);
-            match violation.code().traits().breach {
+            match violation.reason.traits().breach {
                 BreachWhen::Always => true,
                 BreachWhen::VictimsExistOrAnotherIsDown => victims_exist() || another_is_down(),
                 BreachWhen::AnotherIsDown => another_is_down(),
@@ -253,7 +253,7 @@ fn blackouts(
     let violation = |window: policy::ClosedWindow| Violation {
         policy: window.policy,
         limit: "windows".to_owned(),
-        ..policy_independent(ReasonCode::Blackout, &window.why)
+        ..policy_independent(Reason::Blackout, &window.why)
     };
     closed.into_iter().map(violation).collect()
 }

@@ -14,7 +14,7 @@ use crate::base::calendar::{Dialect, Schedule};
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::Lifetime;
 use crate::guard::judge::policy_independent;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Time that Chaos Mesh is given to act on a tick.
 const GRACE: Duration = Duration::from_secs(10);
@@ -106,6 +106,6 @@ fn violation(schedule: &Object, tick: Timestamp) -> Violation {
     Violation {
         enforcement: Enforcement::Warn,
         remedy,
-        ..policy_independent(ReasonCode::ScheduleStalled, &message)
+        ..policy_independent(Reason::ScheduleStalled, &message)
     }
 }

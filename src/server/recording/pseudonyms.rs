@@ -8,7 +8,7 @@ use super::recorded_review::{RecordedAccounts, RecordedReview, UnlistedKind};
 use crate::base::object::Object;
 use crate::base::pseudonymize::Pseudonymizer;
 use crate::guard::ledger::{Ledger, Reservation};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 
 /// Reason why a pseudonymized recording does not reproduce its verdict.
 const VERDICT_CHANGED: &str = "the verdict changes when names are pseudonymized, because it depends on the contents of a string";
@@ -96,7 +96,7 @@ fn without_names(response: &Value) -> Value {
     let causes = response.pointer("/status/details/causes");
     let causes = causes.and_then(Value::as_array).into_iter().flatten();
     let reasons = causes.filter_map(|it| it["reason"].as_str());
-    let is_builtin = |reason: &&str| ReasonCode::named(reason).is_some();
+    let is_builtin = |reason: &&str| Reason::named(reason).is_some();
     let mut reasons: Vec<&str> = reasons.filter(is_builtin).collect();
     reasons.sort_unstable();
     let causes: Vec<Value> = reasons.iter().map(|it| json!({"reason": it})).collect();

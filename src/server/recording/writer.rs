@@ -12,7 +12,7 @@ use crate::cluster::config::RecordingConfig;
 use crate::cluster::k8s::review;
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::ledger::Ledger;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::TrimmedObjects;
 
 /// Reasons why a recording does not reproduce its verdict.
@@ -108,7 +108,7 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
     recording.whole = true;
     if !recording.is_reproducible()? {
         let mut violations = queued.verdict.violations.iter();
-        let ledger = violations.any(|it| it.code() == ReasonCode::ReservationFailed);
+        let ledger = violations.any(|it| it.reason == Reason::ReservationFailed);
         recording.beyond = Some(if ledger { LEDGER_FAILED } else { RESPONSE_DIFFERS }.to_owned());
     }
     Ok(recording)

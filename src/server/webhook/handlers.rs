@@ -35,7 +35,7 @@ use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::cluster::telemetry::{logging, metrics, traces};
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::Reservation;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::guard::{deletion, update};
 use crate::server::recording::{JudgeInputs, Recorder, VerdictInputs};
 
@@ -246,7 +246,7 @@ impl ValidatingWebhook {
             deny_under_policies(
                 &view.policies,
                 request,
-                ReasonCode::InventoryUnavailable,
+                Reason::InventoryUnavailable,
                 members::NOT_CACHED,
             )
         })

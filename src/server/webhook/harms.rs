@@ -16,7 +16,7 @@ use crate::cluster::k8s::database_records::{NAMESPACE_LABEL, page};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
 use crate::cluster::k8s::stored_runs::firebreak_ref;
 use crate::guard::judge::{Decision, Verdict};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::{Inventory, PodId};
 use crate::run::history::{DELETIONS, HISTORY_PAGE, page_name};
 
@@ -31,7 +31,7 @@ pub(super) async fn completed_view(
     view: &View,
 ) -> Option<View> {
     let is_successor =
-        verdict.violations.iter().any(|violation| violation.code() == ReasonCode::EmptySuccessor);
+        verdict.violations.iter().any(|violation| violation.reason == Reason::EmptySuccessor);
     let deletes_node = request.operation == Operation::Delete && request.target.kind == "Node";
     let inventory = if is_successor {
         within(READ_TIMEOUT, with_history(client, &request.target.namespace, &view.inventory))

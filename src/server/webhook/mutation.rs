@@ -29,7 +29,7 @@ use crate::cluster::telemetry::traces::SpanContext;
 use crate::cluster::telemetry::{logging, metrics, traces};
 use crate::guard::deletion::confirmation::signed_annotations;
 use crate::guard::judge::deny_always;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::run::supervise::hold::HELD_GROUPS;
 
 /// State of the mutating webhook, which adds backup defaults to databases and records users on
@@ -128,7 +128,7 @@ async fn record_users(
         identities.ignore_approval_by(&request.user.name);
     }
     let denial = match &identities.denial {
-        Some(cause) => Some(deny_always(request, ReasonCode::AccountDenied, APPROVAL_FIELD, cause)),
+        Some(cause) => Some(deny_always(request, Reason::AccountDenied, APPROVAL_FIELD, cause)),
         None => {
             access_denial(request, &identities.requirements, &lookups.controllers.authorizer).await
         }

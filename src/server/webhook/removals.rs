@@ -9,7 +9,7 @@ use super::reservations::JudgedRequest;
 use crate::admit::view::View;
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::{Ledger, Reservation};
-use crate::guard::policy::{ReasonCode, override_command};
+use crate::guard::policy::{Reason, override_command};
 use crate::model::inventory::{CLAIM, Inventory, PodId};
 
 /// The removals that this replica has just admitted.
@@ -75,7 +75,7 @@ pub(super) fn denial_without_reservation(
         "another member of {group} may be going at the same time, because firebreak {cause}"
     );
     let mut denial =
-        deny_under_policies(&view.policies, request, ReasonCode::ReservationFailed, &message);
+        deny_under_policies(&view.policies, request, Reason::ReservationFailed, &message);
     for violation in &mut denial.violations {
         violation.remedy = format!(
             "retry; if that does not end, on-call or an administrator can run this, and then remove one member at a time\n  {}",

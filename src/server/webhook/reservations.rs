@@ -28,7 +28,7 @@ use crate::guard::ledger::{
     Ledger, REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, Reservation, build_reservation, ledgers_for_groups,
     ledgers_for_verdict, pod_health, reserve_removal, with_reservations,
 };
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::Inventory;
 
 /// Maximum number of attempts when a write conflicts.
@@ -378,7 +378,7 @@ impl JudgedRequest<'_> {
             verdict.warnings.push(warning);
             return verdict;
         }
-        let reason = ReasonCode::ReservationFailed;
+        let reason = Reason::ReservationFailed;
         deny_under_policies(&self.view.policies, self.request, reason, message)
     }
 }

@@ -12,7 +12,7 @@ use crate::base::request::Request;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, list_all};
 use crate::guard::judge::{Verdict, policy_independent};
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::{ActiveStop, Inventory};
 
 /// Time for which a list that agreed with the cache vouches for it.
@@ -56,7 +56,7 @@ pub(super) fn denial_if_unknown(request: &Request, inventory: &Inventory) -> Opt
         format!("an EmergencyStop may be in force, because they cannot be listed: {error}");
     let violation = Violation {
         remedy: "run `firebreak doctor`, which prints the fix".to_owned(),
-        ..policy_independent(ReasonCode::InventoryUnavailable, &message)
+        ..policy_independent(Reason::InventoryUnavailable, &message)
     };
     Some(Verdict::of(request, vec![violation]))
 }

@@ -4,12 +4,12 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use crate::api::policy::limits::{BackupRule, OnUnknown};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::assessment::{
     self, Archive, Assessment, Evidence, Loss, NoBackup, Placement, Remains, Scenario, Survival,
 };
 use crate::model::inventory::Inventory;
-use crate::risk::Reason;
+use crate::risk;
 
 #[derive(Serialize)]
 pub(super) struct BackupsReport {
@@ -280,8 +280,9 @@ fn problems(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -
         .into_iter()
         .filter(|problem| !(is_required_anyway(problem) || allows_unknown && problem.is_unknown()))
         .map(|problem| {
-            let finding = Reason::of_problem(&problem);
-            let reason = if finding == Reason::NoBackup { Reason::BackupStale } else { finding };
+            let finding = risk::Reason::of_problem(&problem);
+            let reason =
+                if finding == risk::Reason::NoBackup { risk::Reason::BackupStale } else { finding };
             Problem {
                 reason: reason.name(),
                 finding: finding.name(),
@@ -292,7 +293,7 @@ fn problems(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -
         [rule.check_point_in_time(database), rule.check_restore_test(database, inventory)]
             .into_iter()
             .flatten()
-            .filter(|problem| !allows_unknown || problem.reason != ReasonCode::BackupUnknown)
+            .filter(|problem| !allows_unknown || problem.reason != Reason::BackupUnknown)
             .map(|problem| Problem {
                 reason: problem.reason.name(),
                 finding: problem.reason.name(),

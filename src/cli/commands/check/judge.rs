@@ -21,7 +21,7 @@ use crate::cli::inputs::{ClusterInputs, InputRequest, LoadedInputs, is_ahead_of}
 use crate::cli::report::backup_defaults;
 use crate::cluster::k8s::probe_secrets;
 use crate::guard::judge::{Decision, Verdict};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::Inventory;
 use crate::run::logins;
 
@@ -167,12 +167,11 @@ fn with_declared(
     own.verdict.set_violations(violations);
     // That the cluster has no target for it is no finding, if the files bring one.
     let cluster_verdict = &in_cluster.verdict;
-    let lacks_only_targets =
-        cluster_verdict.assessment.iter().all(|assessed| assessed.blast.candidates.is_empty())
-            && cluster_verdict
-                .violations
-                .iter()
-                .all(|violation| violation.code() == ReasonCode::NoTarget);
+    let lacks_only_targets = cluster_verdict
+        .assessment
+        .iter()
+        .all(|assessed| assessed.blast.candidates.is_empty())
+        && cluster_verdict.violations.iter().all(|violation| violation.reason == Reason::NoTarget);
     if own.verdict.decision <= cluster_verdict.decision && !lacks_only_targets {
         return in_cluster;
     }

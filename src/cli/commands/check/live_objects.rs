@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::base::object::Object;
 use crate::guard::deletion::confirmation::{CONFIRM, names};
 use crate::guard::judge::Verdict;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::model::inventory::{Group, GroupId, Inventory};
 
 /// Returns the object whose deletion deletes a database of a cluster.
@@ -68,8 +68,8 @@ pub(super) fn advise_sync(verdict: &mut Verdict, manifest: &Object, cluster: &In
     if names(manifest.annotation(CONFIRM)).next().is_none() || is_deployed {
         return;
     }
-    let codes = [ReasonCode::DeletionUnconfirmed, ReasonCode::DeletionWithoutBackup];
-    for violation in verdict.violations.iter_mut().filter(|found| codes.contains(&found.code())) {
+    let codes = [Reason::DeletionUnconfirmed, Reason::DeletionWithoutBackup];
+    for violation in verdict.violations.iter_mut().filter(|found| codes.contains(&found.reason)) {
         "its confirmation is merged, but not in the cluster yet: let it sync, and replace the snapshot if you use one"
             .clone_into(&mut violation.remedy);
     }

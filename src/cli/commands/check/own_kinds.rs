@@ -8,7 +8,7 @@ use crate::cli::inputs::policy_files::PolicyFiles;
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::{InputRequest, LoadedInputs};
 use crate::guard::judge::Verdict;
-use crate::guard::policy::{PolicySet, ReasonCode, lint};
+use crate::guard::policy::{PolicySet, Reason, lint};
 use crate::model::inventory::Inventory;
 
 /// The additions to each verdict that concern firebreak's own resources.
@@ -102,7 +102,7 @@ fn locate_errors(verdict: &mut Verdict, subject: &InputRequest, loaded: &LoadedI
     let name = &object.reference().name;
     // Only an error in a policy names its object.
     let is_own = |policy: &str| policy == name || policy.is_empty();
-    for error in errors.filter(|it| it.code() == ReasonCode::PolicyInvalid && is_own(&it.policy)) {
+    for error in errors.filter(|it| it.reason == Reason::PolicyInvalid && is_own(&it.policy)) {
         let file = escape_to_one_line(&source.file);
         let position = positions.locate(&error.field);
         error.message = format!("{file}:{position}: {}", error.message);

@@ -15,7 +15,7 @@ use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::guard::policy::accepted_risks::AcceptedRisk;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::guard::update::{CONFIRM_UPDATE, CONFIRM_VERSION};
 use crate::model::inventory::ACCEPT_RISK;
 
@@ -75,7 +75,7 @@ impl Gate<'_> {
                 message: format!("the change {verb} this Exemption: {}", describe(spec)),
                 remedy: "if that is meant, give it a new spec.reason".to_owned(),
                 enforcement: self.enforcement_of_edition(),
-                ..Violation::new(ReasonCode::PolicyWeakened)
+                ..Violation::new(Reason::PolicyWeakened)
             };
             let is_new =
                 |reason: &&str| earlier.iter().all(|old| old.value()["spec"]["reason"] != *reason);

@@ -11,7 +11,7 @@ use crate::cli::commands::review::weakening::with_reason;
 use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
 use crate::cli::inputs::repository::pruning::{Deployer, Placed};
 use crate::guard::deletion::may_hold_data;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// The fields that choose the source or the cluster, and whether each changes with ordinary releases too.
 const FIELDS: [(&str, bool); 8] = [
@@ -75,7 +75,7 @@ pub(super) fn find(
                 "make sure that it stays as it is, and give the deployer the annotation `{RELAXED_BECAUSE}` with a new reason"
             ),
             enforcement: if *is_ordinary { Enforcement::Warn } else { enforcement },
-            ..Violation::new(ReasonCode::PolicyWeakened)
+            ..Violation::new(Reason::PolicyWeakened)
         };
         let reason = reason_of(&new.object).filter(|reason| reason_of(&old.object) != Some(reason));
         if seen.insert((&new.source.file, new.source.line)) {

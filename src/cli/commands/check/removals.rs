@@ -17,7 +17,7 @@ use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::inputs::repository::pruning::{Deployer, EVERY_SYNC, Placed, Pruning};
 use crate::guard::deletion;
 use crate::guard::judge::{Decision, Verdict};
-use crate::guard::policy::{Enforcement, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, PolicySet, Reason, Violation};
 use crate::model::inventory::{Inventory, Origin, chart_engine};
 
 /// The two revisions of a repository.
@@ -281,7 +281,7 @@ impl Comparison<'_> {
                 ),
                 remedy: remedy.to_owned(),
                 enforcement: Enforcement::Warn,
-                ..Violation::new(ReasonCode::DeletionWithoutBackup)
+                ..Violation::new(Reason::DeletionWithoutBackup)
             });
             Vec::from_iter(violation.map(|violation| finding(&old.object, violation)))
         };
@@ -380,7 +380,7 @@ impl Comparison<'_> {
             } else {
                 Enforcement::Warn
             },
-            ..Violation::new(ReasonCode::DatabaseReplaceable)
+            ..Violation::new(Reason::DatabaseReplaceable)
         };
         Some(finding(&new.object, violation))
     }

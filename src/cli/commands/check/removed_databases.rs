@@ -8,7 +8,7 @@ use crate::cli::commands::check::verdicts::ClusterVerdicts;
 use crate::cli::inputs::repository::pruning::Pruning;
 use crate::guard::deletion::confirmation::{CONFIRM, names};
 use crate::guard::judge::Verdict;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::guard::update::{Harm, declared_engine, declared_harms, is_release};
 use crate::model::inventory::Inventory;
 
@@ -62,7 +62,7 @@ impl<'d> Databases<'d> {
                 "if its data may be lost or has been moved, first merge a commit that gives it the annotation `{CONFIRM}: {name}`"
             ),
             enforcement: if waits_for_prune { Enforcement::Warn } else { self.enforcement },
-            ..Violation::new(ReasonCode::DatabaseRemoved)
+            ..Violation::new(Reason::DatabaseRemoved)
         };
         Some(finding(old, violation))
     }

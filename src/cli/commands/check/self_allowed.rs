@@ -10,7 +10,7 @@ use crate::base::request::Request;
 use crate::cli::inputs::policies::is_policy_kind;
 use crate::cli::terminal::columns::short_list;
 use crate::guard::judge::Decision;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 impl Gate<'_> {
     /// `worlds` are the clusters of the base that stand for the one in `context`.
@@ -86,7 +86,7 @@ impl Gate<'_> {
         // The base may well lack an object that the chaos refers to, such as its ServiceAccount.
         let mut denials = verdict.enforced(Enforcement::Deny);
         let denial =
-            denials.find(|denial| denial.group.is_some() && !denial.code().needs_no_policy())?;
+            denials.find(|denial| denial.group.is_some() && !denial.reason.needs_no_policy())?;
         Some(self.self_allowed(
             format!(
                 "as {} has the cluster, it is denied for {}: {}; only this change's edits of workloads, labels or the snapshot allow it",
@@ -103,7 +103,7 @@ impl Gate<'_> {
             message,
             remedy: remedy.to_owned(),
             enforcement: self.enforcement(),
-            ..Violation::new(ReasonCode::PolicyWeakened)
+            ..Violation::new(Reason::PolicyWeakened)
         }
     }
 }

@@ -281,7 +281,7 @@ impl CheckOutput {
             writeln!(
                 out,
                 "`firebreak explain {}` says more about a reason.",
-                violation.code().name()
+                violation.reason.name()
             )?;
         }
         footer::write_skipped(out, &self.loaded.skipped, &self.loaded.failures)?;

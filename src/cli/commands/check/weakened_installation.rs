@@ -7,7 +7,7 @@ use super::verdicts::LocatedVerdict;
 use crate::cli::commands::review::weakening::with_reason;
 use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
 use crate::cli::inputs::repository::pruning::Placed;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::server::manifests::{NAME, PODS_GUARD_NAME, data_guard};
 
 const WEBHOOKS: &str = "ValidatingWebhookConfiguration";
@@ -129,7 +129,7 @@ fn removal(subject: &Placed, message: &str, enforcement: Enforcement) -> Located
             "if that is meant, first merge this object with the annotation `{RELAXED_BECAUSE}` and a reason"
         ),
         enforcement,
-        ..Violation::new(ReasonCode::PolicyWeakened)
+        ..Violation::new(Reason::PolicyWeakened)
     };
     let violation = with_reason(violation, reason_of(&subject.object));
     LocatedVerdict::at(subject.source.clone(), finding(&subject.object, violation))

@@ -12,7 +12,7 @@ use super::verdicts::LocatedVerdict;
 use crate::base::object::Object;
 use crate::cli::inputs::project::Project;
 use crate::cli::terminal::columns::short_list;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// The keys whose effect is compared, instead of their value, and those that decide nothing or carry their own reasons.
 const COMPARED_BY_EFFECT: [&str; 7] =
@@ -129,7 +129,7 @@ impl Gate<'_> {
             message,
             remedy: remedy.to_owned(),
             enforcement,
-            ..Violation::new(ReasonCode::PolicyWeakened)
+            ..Violation::new(Reason::PolicyWeakened)
         };
         // A verdict needs an object as its subject.
         let subject = Object::new(

@@ -14,7 +14,7 @@ use crate::cli::inputs::is_missing_from;
 use crate::cli::inputs::policy_candidates::RELAXED_BECAUSE;
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::cli::terminal::columns::short_list;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::model::inventory::{Group, GroupId, Inventory, Labels, Namespace, TRUSTED_NAMESPACES};
 
 /// The API group, kind, namespace and name of what was edited.
@@ -82,7 +82,7 @@ pub(super) fn find(
             message: format!("the change allows more: {}", short_list(edit.changes)),
             remedy,
             enforcement: gate.enforcement_of_edition(),
-            ..Violation::new(ReasonCode::PolicyWeakened)
+            ..Violation::new(Reason::PolicyWeakened)
         };
         let source =
             manifest.map_or_else(|| gate.project_location(), |placed| placed.source.clone());

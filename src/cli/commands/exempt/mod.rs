@@ -376,7 +376,7 @@ fn verify(
         "" => describe(it),
         remedy => format!("{}\n    {remedy}", describe(it)),
     };
-    let unconditional = denial.violations.iter().filter(|it| it.code().needs_no_policy());
+    let unconditional = denial.violations.iter().filter(|it| it.reason.needs_no_policy());
     let unconditional: Vec<String> = unconditional.map(with_remedy).collect();
     if !unconditional.is_empty() {
         return Ok(unconditional);

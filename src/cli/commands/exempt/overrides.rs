@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::ExemptArgs;
-use crate::api::common::added::OverrideSpec;
+use crate::api::policy::exemption::OverrideSpec;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY, VERSION};
 use crate::base::object::Object;
 use crate::cli::commands::status::chaos::read_cluster;

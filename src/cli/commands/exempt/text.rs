@@ -12,7 +12,7 @@ use crate::api::policy::permit;
 use crate::api::policy::{GROUP, VERSION};
 use crate::chaos::{Experiment, Lifetime};
 use crate::cli::terminal::yaml_text::{UniqueNames, comment, list, scalar};
-use crate::guard::policy::{NOT_APPROVED, ReasonCode};
+use crate::guard::policy::{NOT_APPROVED, Reason};
 
 /// What the author of an Exemption chooses.
 pub(super) struct Terms<'a> {
@@ -41,7 +41,7 @@ impl Terms<'_> {
         text.extend(messages.iter().map(|it| comment(&format!("  {it}"))));
         let mut faults = experiment.iter().flat_map(|it| &it.faults);
         if faults.any(|it| it.lifetime == Lifetime::Forever)
-            && permits.insert(ReasonCode::DurationMissing.name())
+            && permits.insert(Reason::DurationMissing.name())
         {
             text += "#   DurationMissing: the fault never ends, so it outlasts the Exemption\n";
         }

@@ -169,9 +169,9 @@ fn find(name: &str, all: Vec<Entry>) -> anyhow::Result<Vec<Entry>> {
 mod tests {
     use super::*;
     use crate::cluster::telemetry::metrics::table::FAMILIES;
-    use crate::guard::policy::ReasonCode;
+    use crate::guard::policy::Reason;
     use crate::operators::DatabaseOperator;
-    use crate::risk::Reason;
+    use crate::risk;
 
     fn text_of<'e>(all: &'e [Entry], topic: &str, name: &str) -> &'e str {
         let found = all.iter().find(|entry| entry.topic.plural == topic && entry.explains(name));
@@ -181,11 +181,11 @@ mod tests {
     #[test]
     fn every_name_of_the_code_is_explained() {
         let all = pages::entries();
-        for reason in ReasonCode::ALL {
+        for reason in Reason::ALL {
             assert!(text_of(&all, "reasons", reason.name()).contains("Fix:"), "{reason:?}");
             assert!(remedy_of_denial(reason.name()).is_some(), "{reason:?}");
         }
-        for finding in Reason::ALL {
+        for finding in risk::Reason::ALL {
             let text = text_of(&all, "findings", finding.name());
             assert!(text.starts_with(finding.meaning()), "{text}");
             assert!(text.contains("What to do:"), "{text}");

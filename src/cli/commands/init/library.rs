@@ -19,7 +19,7 @@ use crate::cli::commands::exempt::for_experiment;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::{comment, document};
-use crate::guard::policy::{Enforcement, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, PolicySet, Reason, Violation};
 use crate::model::assessment::{Assessment, NoBackup};
 use crate::model::inventory::{Group, Inventory};
 use crate::run::disaster::PROBE_SECRET;
@@ -87,7 +87,7 @@ fn expectation(file: &Value) -> &str {
 /// Whether a violation is the risk that a file is about. Its objective for downtime bounds a stall.
 fn accepts(file: &Value, denial: &Violation) -> bool {
     let lists = [expectation(file), text(&file["metadata"]["annotations"][ACCEPTS])];
-    denial.code() == ReasonCode::WritesCanStall
+    denial.reason == Reason::WritesCanStall
         || lists
             .iter()
             .flat_map(|list| list.split([' ', ',']))
@@ -231,7 +231,7 @@ impl Library<'_> {
             let Violation { policy, message, remedy, .. } = denial;
             let advice = denials
                 .iter()
-                .find(|other| other.code() == ReasonCode::PrimaryAtRisk)
+                .find(|other| other.reason == Reason::PrimaryAtRisk)
                 .map_or(remedy, |other| &other.remedy);
             let denier =
                 if policy.is_empty() { "firebreak".to_owned() } else { format!("policy {policy}") };

@@ -194,10 +194,11 @@ fn add_data_loss(figures: &mut Vec<Figure>, writes: Option<WritesStatus>, rpo: O
 
 /// Adds the objectives of a run, and what its clients saw. Runs of earlier releases have neither.
 fn with_clients(mut figures: Vec<Figure>, run: &StoredRun) -> Vec<Figure> {
-    let Some(clients) = &run.clients else {
+    let Some(clients) = &run.status.clients else {
         return figures;
     };
-    let objectives = run.client_fields().objectives;
+    let objectives =
+        run.experiment().and_then(|experiment| experiment.objectives).unwrap_or_default();
     let seconds = |limit: Option<DurationString>| Some(limit?.0.as_secs_f64());
     let mut downtime = Unit::Seconds.figure("downtime", "Downtime", Some(clients.downtime_seconds));
     let failed_requests = run.status.metrics.as_ref().and_then(|metrics| metrics.failed_requests);

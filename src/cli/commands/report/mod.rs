@@ -193,7 +193,7 @@ pub(crate) async fn get_run(client: &Client, name: &NamespacedName) -> anyhow::R
     Ok(run)
 }
 
-/// Gets a run with all its fields, including those that its public struct lacks.
+/// Gets a run, together with the object as it is stored.
 pub(crate) async fn find_run(
     client: &Client,
     name: &NamespacedName,

@@ -66,7 +66,7 @@ pub(crate) fn run_report(run: &StoredRun, now: Timestamp) -> Value {
     if let Some(faults) = job.and_then(|job| faults_of_commands(&job.object)) {
         report["jobFaults"] = json!(faults);
     }
-    if let Some(clients) = &run.clients {
+    if let Some(clients) = &run.status.clients {
         report["clients"] = json!(clients);
     }
     report

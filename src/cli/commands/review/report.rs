@@ -9,13 +9,13 @@ use super::compare::{self, ClauseEffect, VerdictChange, VerdictPair};
 use super::diff::{self, PolicyChange};
 use super::objects::ReviewInputs;
 use super::version::PolicyVersion;
-use super::weakening::{self, WeakenedPolicy};
+use super::weakening::WeakenedPolicy;
 use crate::base::request::{Request, User};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::Manifest;
 use crate::cli::report::{self, NotJudged, ReportedObject, ReportedViolation, VERSION};
 use crate::guard::judge::Verdict;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Output of `review --format json`.
 #[derive(Debug, Serialize)]
@@ -144,20 +144,6 @@ pub struct ReviewSummary {
     pub not_judged: NotJudged,
 }
 
-/// Judges the objects with both versions and builds the report.
-#[must_use]
-pub fn review(
-    before: &PolicyVersion,
-    after: &PolicyVersion,
-    objects: ReviewInputs,
-) -> ReviewReport {
-    let weakened =
-        weakening::find(&weakening::located(&before.written), &weakening::located(&after.written));
-    let terms =
-        ReviewTerms { weakened: &weakened, fails_on_weakening: false, judges_windows: true };
-    review_clusters(before, after, vec![objects], terms).0
-}
-
 /// What a review counts, besides the verdicts on chaos.
 #[derive(Clone, Copy)]
 pub(super) struct ReviewTerms<'w> {
@@ -182,7 +168,7 @@ impl<'w> ReviewTerms<'w> {
                 policy: weakened.name().to_owned(),
                 limit: limit.to_owned(),
                 message: weakened.message(),
-                ..Violation::new(ReasonCode::PolicyWeakened)
+                ..Violation::new(Reason::PolicyWeakened)
             };
             pairs.push(VerdictPair {
                 source: weakened.source.clone(),
@@ -298,7 +284,7 @@ impl ReviewSummary {
         *counted += 1;
         let unreadable = |verdict: &Verdict| {
             let mut denials = verdict.enforced(Enforcement::Deny);
-            denials.any(|it| it.code() == ReasonCode::Unreadable)
+            denials.any(|it| it.reason == Reason::Unreadable)
         };
         self.unreadable += usize::from(unreadable(&pair.before) || unreadable(&pair.after));
     }

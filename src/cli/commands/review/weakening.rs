@@ -9,7 +9,7 @@ use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
 use crate::cli::inputs::repository::pruning::Placed;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation, weakening};
+use crate::guard::policy::{Enforcement, Reason, Violation, weakening};
 
 /// What becomes of the built-in policies without an edition.
 pub(crate) const ENDED_BY_FIRST_POLICY: &str =
@@ -74,7 +74,7 @@ impl WeakenedPolicy {
             message: self.message(),
             remedy,
             enforcement,
-            ..Violation::new(ReasonCode::PolicyWeakened)
+            ..Violation::new(Reason::PolicyWeakened)
         };
         with_reason(violation, self.reason.as_deref())
     }

@@ -83,7 +83,7 @@ impl From<&Violation> for BreachRow {
         let parts = [it.message.as_str(), &it.remedy];
         Self {
             policy: it.policy.clone(),
-            reason: it.code().name(),
+            reason: it.reason.name(),
             message: parts.join("; ").trim_end_matches("; ").to_owned(),
         }
     }

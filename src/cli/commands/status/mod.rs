@@ -92,19 +92,11 @@ pub struct StatusReport {
     pub chaos: Vec<ChaosRow>,
     /// Errors that leave `chaos` incomplete.
     pub chaos_errors: Vec<String>,
-}
-
-/// Everything that `status` prints. Callers construct a `StatusReport`, so that cannot gain fields.
-#[derive(Debug, Clone, PartialEq, Serialize)]
-struct FullStatus {
-    #[serde(flatten)]
-    report: StatusReport,
     #[serde(flatten)]
     notices: notices::Notices,
     /// Chaos objects that firebreak has paused.
     paused: Vec<PausedRow>,
     /// The syncs that paused chaos can block.
-    #[serde(rename = "blockedSyncs")]
     blocked_syncs: Vec<String>,
     /// Whether the validating webhook responds. Nothing is enforced unless it does.
     webhook: WebhookState,
@@ -113,17 +105,22 @@ struct FullStatus {
     /// The cluster, and the namespace if only one is shown.
     searched: String,
     /// The author of each EmergencyStop that has one, by name of the stop.
-    #[serde(rename = "stopAuthors", skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     stop_authors: BTreeMap<String, String>,
     /// The phase of each open run as people read it, by its namespace and name.
     #[serde(skip)]
     phases: BTreeMap<(String, String), String>,
 }
 
-impl From<StatusReport> for FullStatus {
-    fn from(report: StatusReport) -> Self {
+impl Default for StatusReport {
+    fn default() -> Self {
         Self {
-            report,
+            version: VERSION,
+            unseen: Vec::new(),
+            emergency_stops: Vec::new(),
+            runs: Vec::new(),
+            chaos: Vec::new(),
+            chaos_errors: Vec::new(),
             notices: notices::Notices::default(),
             paused: Vec::new(),
             blocked_syncs: Vec::new(),
@@ -136,17 +133,9 @@ impl From<StatusReport> for FullStatus {
     }
 }
 
-impl std::ops::Deref for FullStatus {
-    type Target = StatusReport;
-
-    fn deref(&self) -> &StatusReport {
-        &self.report
-    }
-}
-
-impl FullStatus {
+impl StatusReport {
     fn set_chaos(&mut self, (chaos, webhook): (ChaosOverview, WebhookState)) {
-        (self.report.chaos, self.report.chaos_errors) = (chaos.live, chaos.errors);
+        (self.chaos, self.chaos_errors) = (chaos.live, chaos.errors);
         self.notices = chaos.notices;
         self.blocked_syncs = chaos.syncs.lines(webhook.warning().is_none());
         (self.paused, self.webhook) = (chaos.paused, webhook);
@@ -338,7 +327,7 @@ impl StatusArgs {
 
     /// Lists emergency stops and runs. With `allow_partial`, a user who may not list EmergencyStops
     /// still gets the runs.
-    async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<FullStatus> {
+    async fn fetch(&self, client: &Client, allow_partial: bool) -> anyhow::Result<StatusReport> {
         let stops: Api<EmergencyStop> = Api::all(client.clone());
         let runs: Api<ExperimentRun> = match self.selected() {
             Some(namespace) => Api::namespaced(client.clone(), namespace),
@@ -376,32 +365,27 @@ impl StatusArgs {
         for command in objects.filter_map(|object| object.command.as_mut()) {
             *command = flags.add_to(command);
         }
-        let report = StatusReport {
-            version: VERSION,
+        Ok(StatusReport {
             unseen: stops.is_none().then_some(EMERGENCY_STOP_KIND).into_iter().collect(),
             emergency_stops,
             runs,
-            chaos: Vec::new(),
-            chaos_errors: Vec::new(),
-        };
-        Ok(FullStatus {
             stop_authors: stop_authors(stops.iter().flatten()),
             phases,
             installed,
             searched: namespace.unwrap_or_default() + &cluster,
-            ..report.into()
+            ..StatusReport::default()
         })
     }
 
-    fn write_once(&self, report: &FullStatus, out: &mut dyn Write) -> anyhow::Result<()> {
+    fn write_once(&self, report: &StatusReport, out: &mut dyn Write) -> anyhow::Result<()> {
         match self.format {
             TableFormat::Json => report::write(out, report),
             TableFormat::Text | TableFormat::Wide => Ok(write!(out, "{}", self.text(report))?),
         }
     }
 
-    fn text(&self, report: &FullStatus) -> String {
-        sanitize_text(&Table::new(self.format).render_full(report, Timestamp::now()))
+    fn text(&self, report: &StatusReport) -> String {
+        sanitize_text(&Table::new(self.format).render(report, Timestamp::now()))
     }
 
     /// Prints changes until interrupted. Redraws in place on a terminal, and appends lines
@@ -409,7 +393,7 @@ impl StatusArgs {
     async fn follow(
         &self,
         client: &Client,
-        first: FullStatus,
+        first: StatusReport,
         mut chaos: (ChaosOverview, WebhookState),
         out: &mut dyn Write,
     ) -> anyhow::Result<()> {
@@ -430,7 +414,7 @@ impl StatusArgs {
                         report::write(out, &current)?;
                     } else {
                         let now = Timestamp::now();
-                        let changes = table.render_full_changes(previous.as_ref(), &current, now);
+                        let changes = table.render_changes(previous.as_ref(), &current, now);
                         write!(out, "{}", sanitize_text(&changes))?;
                     }
                     out.flush()?;

@@ -6,7 +6,6 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::chaos::read_cluster;
-use crate::api::common::added::Override;
 use crate::api::policy::EXEMPTION;
 use crate::api::stop::StoppedObject;
 use crate::cli::inputs::kubectl::ClusterFlags;
@@ -14,6 +13,7 @@ use crate::cli::terminal::style::Paint;
 use crate::cluster::k8s::chaos::stuck_pods;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::stored_runs::list_all;
+use crate::guard::policy::Override;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Inventory, Origin};
 use crate::operators::BackupPlugin;

@@ -89,7 +89,7 @@ pub(super) async fn show(
         approver: run.annotations().get(APPROVER).map(String::as_str),
         status: &stored.status,
         exemptions: stored.exemptions(),
-        clients: stored.clients.as_ref(),
+        clients: stored.status.clients.as_ref(),
         stored: &stored,
     };
     match format {

@@ -8,7 +8,7 @@ use anstream::adapter::strip_str;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use jiff::Timestamp;
 
-use super::{FullStatus, RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
+use super::{RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::api::experiment::recovery::BoundsStatus;
 use crate::api::experiment::status::RunPhase;
 use crate::api::stop::StopState;
@@ -58,30 +58,15 @@ impl Table {
     }
 
     /// Renders the full report, with emergency stops first.
-    #[must_use]
-    pub fn render(report: &StatusReport, now: Timestamp) -> String {
-        Self::default().render_changes(None, report, now)
+    pub(super) fn render(mut self, report: &StatusReport, now: Timestamp) -> String {
+        self.render_changes(None, report, now)
     }
 
     /// Renders what changed since `before`. On the first call, that is the header and all rows.
-    pub fn render_changes(
+    pub(super) fn render_changes(
         &mut self,
         before: Option<&StatusReport>,
         report: &StatusReport,
-        now: Timestamp,
-    ) -> String {
-        let before = before.cloned().map(FullStatus::from);
-        self.render_full_changes(before.as_ref(), &report.clone().into(), now)
-    }
-
-    pub(super) fn render_full(mut self, report: &FullStatus, now: Timestamp) -> String {
-        self.render_full_changes(None, report, now)
-    }
-
-    pub(super) fn render_full_changes(
-        &mut self,
-        before: Option<&FullStatus>,
-        report: &FullStatus,
         now: Timestamp,
     ) -> String {
         let mut text = render_stop_changes(before, report);
@@ -127,7 +112,7 @@ impl Table {
 }
 
 /// Renders the emergency stops that are new, changed or deleted.
-fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> String {
+fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> String {
     let mut text = String::new();
     let before_webhook = before.map(|before| before.webhook);
     let is_same_webhook = before_webhook == Some(report.webhook);
@@ -169,12 +154,12 @@ fn render_stop_changes(before: Option<&FullStatus>, report: &FullStatus) -> Stri
 
 /// Renders all chaos if any of it has changed.
 fn render_chaos(
-    before: Option<&FullStatus>,
-    report: &FullStatus,
+    before: Option<&StatusReport>,
+    report: &StatusReport,
     now: Timestamp,
     format: TableFormat,
 ) -> String {
-    let is_stopping = |status: &FullStatus| {
+    let is_stopping = |status: &StatusReport| {
         status.emergency_stops.iter().any(|stop| stop.stopping > 0 && !awaits_recovery(stop))
             || status.runs.iter().any(|run| run.phase == RunPhase::Reverting)
     };
@@ -234,7 +219,7 @@ fn awaits_recovery(stop: &StopRow) -> bool {
         && stop.objects.iter().all(|object| object.state == StopState::Stopped)
 }
 
-fn cells(row: &RunRow, report: &FullStatus, now: Timestamp) -> Cells {
+fn cells(row: &RunRow, report: &StatusReport, now: Timestamp) -> Cells {
     let or_none = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
     let phase = report.phases.get(&(row.namespace.clone(), row.name.clone()));
     let in_seconds = row.recovery.map(|range| BoundsStatus {
@@ -323,14 +308,7 @@ mod tests {
     }
 
     fn report(stops: Vec<StopRow>, runs: Vec<RunRow>) -> StatusReport {
-        StatusReport {
-            chaos: Vec::new(),
-            chaos_errors: Vec::new(),
-            version: "1",
-            unseen: Vec::new(),
-            emergency_stops: stops,
-            runs,
-        }
+        StatusReport { emergency_stops: stops, runs, ..StatusReport::default() }
     }
 
     fn finished_row(name: &str) -> RunRow {
@@ -355,7 +333,7 @@ mod tests {
         let run: crate::api::experiment::run::ExperimentRun =
             serde_json::from_value(stored).unwrap();
         assert_eq!(
-            cells(&RunRow::from(&run), &report(Vec::new(), Vec::new()).into(), now())[3],
+            cells(&RunRow::from(&run), &report(Vec::new(), Vec::new()), now())[3],
             "Passed (not verified, availability not measured)"
         );
     }
@@ -372,8 +350,7 @@ mod tests {
             stopping: 1,
             stopped: 0,
         };
-        let text =
-            plain(&Table::default().render_full(&report(vec![stop], Vec::new()).into(), now()));
+        let text = plain(&Table::default().render(&report(vec![stop], Vec::new()), now()));
         assert!(text.contains("every fault has ended, runs still open: 1"), "{text}");
         assert!(text.contains("no chaos is live"), "{text}");
     }
@@ -388,12 +365,12 @@ mod tests {
             stopping: 1,
             stopped: 2,
         };
-        let status = FullStatus {
+        let status = StatusReport {
             webhook: WebhookState::Responding,
-            ..report(vec![stop], vec![row("drill-2"), finished_row("drill-1")]).into()
+            ..report(vec![stop], vec![row("drill-2"), finished_row("drill-1")])
         };
         assert_eq!(
-            plain(&Table::default().render_full(&status, now())),
+            plain(&Table::default().render(&status, now())),
             "EMERGENCY STOP incident: a fire\n\
              \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
              no chaos is known to be live, but some is not yet confirmed as stopped\n\
@@ -401,7 +378,7 @@ mod tests {
              db/drill-2      drill       Active  -        -          pg-1     -         3m\n\
              db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
         );
-        let empty = Table::render(&report(Vec::new(), Vec::new()), now());
+        let empty = Table::default().render(&report(Vec::new(), Vec::new()), now());
         assert_eq!(empty, "no chaos is live\nno experiment runs found\n");
     }
 

@@ -17,7 +17,7 @@ use crate::cli::commands::report::period::{exemption, requests, totals};
 use crate::cli::commands::report::run::run_report;
 use crate::cli::commands::review::clauses::clauses;
 use crate::cli::inputs::records::{DenialFilter, ExperimentRecord};
-use crate::guard::policy::{Policy, ReasonCode};
+use crate::guard::policy::{Policy, Reason};
 use crate::model::inventory::Group;
 use crate::run::history::first_action;
 use crate::run::sanctioned::approval_command;
@@ -140,7 +140,7 @@ pub(super) fn denials(snapshot: &Snapshot, params: &Params) -> Value {
 /// A record keeps only the start of its message, so its remedies are those that `explain` has for its reasons.
 fn with_remedies(denial: &DenialRecord) -> Value {
     // A reason that is not built in is that of a CEL rule.
-    let of_rule = || remedy_of_denial(ReasonCode::RuleNotKept.name());
+    let of_rule = || remedy_of_denial(Reason::RuleNotKept.name());
     let mut remedies: Vec<String> = Vec::new();
     for remedy in
         denial.reasons.iter().filter_map(|reason| remedy_of_denial(reason).or_else(of_rule))

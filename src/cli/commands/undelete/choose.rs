@@ -9,8 +9,9 @@ use tokio::time::sleep;
 use super::remains::needs_of_record;
 use super::wait::Goal;
 use super::{Stop, Undeleter};
+use crate::api::history::HistoryPageSpec;
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
-use crate::api::history::deletion::{DeletionRecord, DeletionRecords};
+use crate::api::history::deletion::DeletionRecord;
 use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cli::terminal::columns::short_list;
@@ -96,8 +97,8 @@ impl Undeleter<'_, '_> {
             .map_err(failed)?;
         let requests = pages
             .iter()
-            .filter_map(|page| DeletionRecords::of(page.value()).ok())
-            .flat_map(|page| page.0);
+            .filter_map(|page| HistoryPageSpec::read(page).ok())
+            .flat_map(|page| page.deletions);
         for request in
             requests.filter(|request| request.namespace == *namespace && request.name == *name)
         {

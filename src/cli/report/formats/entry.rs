@@ -231,7 +231,7 @@ impl Finding {
         }
         Self {
             reason: violation.reason_name().to_owned(),
-            explained: violation.code().name(),
+            explained: violation.reason.name(),
             weight: match violation.enforcement {
                 Enforcement::Audit => Severity::Note,
                 Enforcement::Warn => Severity::Warning,

@@ -188,12 +188,12 @@ fn split_at_link(text: &str) -> Option<(&str, &str, &str, &str)> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::guard::policy::ReasonCode;
+    use crate::guard::policy::Reason;
 
     #[test]
     fn every_reason_has_an_explanation_without_dangling_links() {
         let other = OTHER_REASONS.iter().map(|(name, ..)| *name);
-        let reasons = ReasonCode::ALL.iter().map(|it| it.name());
+        let reasons = Reason::ALL.iter().map(|it| it.name());
         for reason in reasons.chain(other) {
             let entry = explanation(reason).unwrap_or_else(|| panic!("{reason}"));
             assert!(entry.summary().ends_with('.'), "{reason}");

@@ -4,7 +4,7 @@ use crate::guard::blast::BudgetImpact;
 use crate::guard::policy::context::{LimitContext, ReachedGroup};
 use crate::guard::policy::remedy::{LargestFault, Remedy};
 use crate::guard::policy::violation::quantity;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::DisruptionBudget;
 
 /// Adds the remedy of hitting fewer pods to a violation.
@@ -59,7 +59,7 @@ fn min_healthy_violation(
         permitted: minimum.to_string(),
         message,
         group: Some(impact.group),
-        ..context.violation(ReasonCode::MinHealthyBreached, "minHealthy")
+        ..context.violation(Reason::MinHealthyBreached, "minHealthy")
     };
     let spare = healthy.saturating_sub(minimum);
     if healthy < minimum {
@@ -110,7 +110,7 @@ pub(super) fn max_share(context: &LimitContext<'_>) -> Vec<Violation> {
             permitted: limit.to_string(),
             message,
             group: Some(impact.group),
-            ..context.violation(ReasonCode::MaxShareExceeded, "maxSharePercent")
+            ..context.violation(Reason::MaxShareExceeded, "maxSharePercent")
         };
         with_fewer_pods_remedy(context, &impact.faults, permitted, impact.size, violation)
     };
@@ -130,7 +130,7 @@ fn check_count(
     measured: u32,
     limit: Option<u32>,
     noun: &str,
-    reason: ReasonCode,
+    reason: Reason,
     name: &str,
 ) -> Option<Violation> {
     let limit = limit.filter(|limit| measured > *limit)?;
@@ -159,7 +159,7 @@ pub(super) fn max_pods(context: &LimitContext<'_>) -> Vec<Violation> {
         context.case.blast.pods,
         limit,
         "pod",
-        ReasonCode::MaxPodsExceeded,
+        Reason::MaxPodsExceeded,
         "maxPods",
     );
     if let (Some(violation), Some(limit)) = (&mut exceeded, limit) {
@@ -180,7 +180,7 @@ pub(super) fn max_nodes(context: &LimitContext<'_>) -> Vec<Violation> {
         context.case.blast.nodes,
         limit,
         "node",
-        ReasonCode::MaxNodesExceeded,
+        Reason::MaxNodesExceeded,
         "maxNodes",
     );
     violation.into_iter().collect()
@@ -194,7 +194,7 @@ pub(super) fn max_namespaces(context: &LimitContext<'_>) -> Vec<Violation> {
         reached,
         limit,
         "namespace",
-        ReasonCode::MaxNamespacesExceeded,
+        Reason::MaxNamespacesExceeded,
         "maxNamespaces",
     );
     violation.into_iter().collect()
@@ -234,7 +234,7 @@ fn unlistable_budgets_violation(context: &LimitContext<'_>, cause: &str) -> Opti
         ),
         remedy: "retry when PodDisruptionBudgets can be listed".to_owned(),
         group: Some(reached.impact.group),
-        ..context.violation(ReasonCode::BudgetExceeded, "respectBudgets")
+        ..context.violation(Reason::BudgetExceeded, "respectBudgets")
     })
 }
 
@@ -255,7 +255,7 @@ fn budget_violation(
             quantity(lost, "pod"),
             budget.namespace
         ),
-        ..context.violation(ReasonCode::BudgetExceeded, "respectBudgets")
+        ..context.violation(Reason::BudgetExceeded, "respectBudgets")
     };
     let groups = budget.pods.iter().map(|pod| context.inventory().pod(*pod).group);
     let mut reached = context.reached.iter();

@@ -7,7 +7,7 @@ use crate::api::policy::limits::{OptIn, OptInScope, Primary};
 use crate::chaos::Lifetime;
 use crate::guard::policy::context::{ApplicableFault, LimitContext};
 use crate::guard::policy::remedy::LargestFault;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::{Group, GroupId, Labels};
 
 /// An experiment that matches nothing now stays armed until it ends. One that repeats on its own
@@ -104,7 +104,7 @@ fn no_target_violation(context: &LimitContext<'_>) -> Violation {
     Violation {
         measured: "no pod now".to_owned(),
         permitted: "at least one pod".to_owned(),
-        ..context.violation(ReasonCode::NoTarget, "protects")
+        ..context.violation(Reason::NoTarget, "protects")
     }
 }
 
@@ -161,10 +161,7 @@ mod tests {
             json!({"optIn": {"label": "a", "value": "b"}}),
         ] {
             let violation = armed(minute, &[GroupId(0)]).single_violation(&strict);
-            assert_eq!(
-                (violation.code(), violation.group),
-                (ReasonCode::NoTarget, Some(GroupId(0)))
-            );
+            assert_eq!((violation.reason, violation.group), (Reason::NoTarget, Some(GroupId(0))));
         }
         armed(minute, &[GroupId(0)]).single_violation(&json!({"maxDuration": "59s"}));
         let violation = armed(Lifetime::Forever, &[]).single_violation(&json!({}));
@@ -182,7 +179,7 @@ mod tests {
         fixture.blast.faults[0].armed = false;
         fixture.assert_satisfies(&json!({}));
         let violation = fixture.single_violation(&json!({"protected": true}));
-        assert_eq!((violation.code(), violation.group), (ReasonCode::NoTarget, Some(GroupId(0))));
+        assert_eq!((violation.reason, violation.group), (Reason::NoTarget, Some(GroupId(0))));
         assert!(violation.message.contains("keeps running"), "{}", violation.message);
     }
 }

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use crate::api::policy::limits::{BackupRule, OnUnknown};
 use crate::guard::policy::context::LimitContext;
-use crate::guard::policy::{BackupProblem, Enforcement, Policy, ReasonCode, Violation};
+use crate::guard::policy::{BackupProblem, Enforcement, Policy, Reason, Violation};
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{Group, Inventory};
 
@@ -50,8 +50,8 @@ impl Policy {
 
 fn violation(policy: &Policy, rule: BackupRule, problem: BackupProblem) -> Option<Violation> {
     let enforcement = match (problem.reason, rule.on_unknown) {
-        (ReasonCode::BackupUnknown, OnUnknown::Allow) => return None,
-        (ReasonCode::BackupUnknown, OnUnknown::Warn) => policy.enforcement.min(Enforcement::Warn),
+        (Reason::BackupUnknown, OnUnknown::Allow) => return None,
+        (Reason::BackupUnknown, OnUnknown::Warn) => policy.enforcement.min(Enforcement::Warn),
         _ => policy.enforcement,
     };
     Some(Violation {
@@ -83,7 +83,7 @@ mod tests {
             "StatefulSet shop/ledger has no backup"
         );
         fixture.set_backup("2026-11-20T07:59:59Z");
-        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupStale);
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupStale);
         let message_has = |fixture: &Fixture, text: &str| {
             fixture.single_violation(&limits).message.contains(text)
         };
@@ -95,17 +95,17 @@ mod tests {
         fixture.set_backup("2026-11-21T10:05:00Z");
         fixture.assert_satisfies(&limits);
         fixture.set_backup("2026-11-21T10:05:01Z");
-        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupUnknown);
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
     }
 
     #[test]
     fn point_in_time_recovery_can_be_required() {
         let limits = json!({"database": {"backup": {"requirePointInTime": true}}});
         let mut fixture = Fixture::database(3, 1);
-        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupUnknown);
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
         fixture.set_backup("2026-11-21T02:00:00Z");
         fixture.backup_facts().log = LogArchive::Off;
-        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupStale);
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupStale);
         fixture.backup_facts().log = LogArchive::Working;
         fixture.assert_satisfies(&limits);
         let until = |time: &str| LogArchive::Until(time.parse().unwrap());
@@ -116,7 +116,7 @@ mod tests {
         let idle = json!({"requirePointInTime": true, "maxArchiveLag": "2h"});
         fixture.assert_satisfies(&json!({"database": {"backup": idle}}));
         fixture.backup_facts().log = until("2026-11-21T11:00:00Z");
-        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::BackupUnknown);
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::BackupUnknown);
     }
 
     #[test]

@@ -3,14 +3,16 @@
 
 use super::database::{primary, quorum};
 use super::stalls::write_stalls;
-use crate::api::common::added::Strictness;
+use crate::api::policy::Strictness;
 use crate::api::policy::limits::Primary;
 use crate::guard::policy::context::LimitContext;
-use crate::guard::policy::{Policy, PolicyCase, PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{Policy, PolicyCase, PolicySet, Reason, Violation};
 use crate::model::inventory::{Group, PodId, SoleWriter, Writer};
 
 pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
-    if context.policy.write_stalls == Strictness::Warn {
+    if context.policy.database_limits().and_then(|limits| limits.write_stalls)
+        != Some(Strictness::Deny)
+    {
         return Vec::new();
     }
     let mut stalls = write_stalls(context.case);
@@ -29,13 +31,13 @@ pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
             remedy: stall.remedy,
             field: stall.field,
             group: Some(stall.group),
-            ..context.violation(ReasonCode::WritesCanStall, "database.writeStalls")
+            ..context.violation(Reason::WritesCanStall, "database.writeStalls")
         })
         .collect()
 }
 
 pub(super) fn recognition(context: &LimitContext<'_>) -> Vec<Violation> {
-    if !context.policy.require_recognition {
+    if !context.policy.limits.require_recognition {
         return Vec::new();
     }
     context
@@ -48,7 +50,7 @@ pub(super) fn recognition(context: &LimitContext<'_>) -> Vec<Violation> {
             message: unrecognized_message(reached.group),
             remedy: unrecognized_remedy(reached.group),
             group: Some(reached.impact.group),
-            ..context.violation(ReasonCode::WorkloadUnrecognized, "requireRecognition")
+            ..context.violation(Reason::WorkloadUnrecognized, "requireRecognition")
         })
         .collect()
 }
@@ -105,16 +107,16 @@ pub(crate) fn caveats(
     policies: &PolicySet,
     violations: &[Violation],
 ) -> Vec<String> {
-    let is_reported = |code: ReasonCode, group| {
-        violations.iter().any(|found| found.code() == code && found.group == Some(group))
+    let is_reported = |code: Reason, group| {
+        violations.iter().any(|found| found.reason == code && found.group == Some(group))
     };
     let mut warnings: Vec<String> = write_stalls(case)
         .into_iter()
-        .filter(|stall| !is_reported(ReasonCode::WritesCanStall, stall.group))
+        .filter(|stall| !is_reported(Reason::WritesCanStall, stall.group))
         .map(|stall| stall.message)
         .collect();
     warnings.extend(crate::guard::policy::ineffective::warning(case));
-    if violations.iter().all(|found| found.code() != ReasonCode::DependencyLost) {
+    if violations.iter().all(|found| found.reason != Reason::DependencyLost) {
         warnings.extend(super::dependencies::warnings(case));
     }
     for id in case.blast.impacts.iter().map(|impact| impact.group) {
@@ -129,7 +131,7 @@ pub(crate) fn caveats(
             );
         } else if case.experiment.declared
             && case.inventory.is_unrecognized(id)
-            && !is_reported(ReasonCode::WorkloadUnrecognized, id)
+            && !is_reported(Reason::WorkloadUnrecognized, id)
         {
             warnings.push([unrecognized_message(group), unrecognized_remedy(group)].join("; "));
         }

@@ -7,7 +7,7 @@ use crate::chaos::{Fault, PodField};
 use crate::guard::policy::context::{LimitContext, ReachedGroup};
 use crate::guard::policy::remedy::{LargestFault, Remedy};
 use crate::guard::policy::violation::quantity;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{Database, Pod, PodId, Quorum, ROLE_LABEL, Writer};
 
@@ -21,7 +21,7 @@ pub(super) struct DatabaseContext<'a> {
 }
 
 impl DatabaseContext<'_> {
-    pub(super) fn violation(&self, reason: ReasonCode, limit: &str) -> Violation {
+    pub(super) fn violation(&self, reason: Reason, limit: &str) -> Violation {
         Violation {
             group: Some(self.reached.impact.group),
             ..self.context.violation(reason, limit)
@@ -29,7 +29,7 @@ impl DatabaseContext<'_> {
     }
 
     /// Returns a violation whose remedy keeps the experiment away from the primary.
-    fn spare_primary_violation(&self, reason: ReasonCode, limit: &str) -> Violation {
+    fn spare_primary_violation(&self, reason: Reason, limit: &str) -> Violation {
         let largest = LargestFault::on_primary(self.context, self.reached);
         let reconnect =
             largest.and_then(|it| it.reconnect_primary(self.context, self.reached.group));
@@ -64,7 +64,9 @@ pub(super) fn primary(context: &LimitContext<'_>) -> Vec<Violation> {
     check_each_database(context, |db| {
         match db.context.policy.primary_for(db.context.case.request)? {
             Primary::Never if is_primary_at_risk(db) => Some(primary_violation(db)),
-            Primary::Never if db.context.policy.primary_in_runs.is_none() => None,
+            Primary::Never if db.context.policy.database_limits()?.primary_in_runs.is_none() => {
+                None
+            }
             // A live experiment may hit the primary while this one hits the last standby.
             Primary::Never | Primary::WithHealthyStandby => {
                 let together = db.reached.impact.standbys_left.is_some();
@@ -161,7 +163,7 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
         measured,
         permitted: "Never".to_owned(),
         message,
-        ..db.spare_primary_violation(ReasonCode::PrimaryAtRisk, "database.primary")
+        ..db.spare_primary_violation(Reason::PrimaryAtRisk, "database.primary")
     }
 }
 
@@ -253,7 +255,7 @@ fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
             ),
             remedy: "start the controller that promotes a standby, or correct failoverBy in the DatabaseProfile"
                 .to_owned(),
-            ..db.violation(ReasonCode::StandbysTooFew, "database.minStandbys")
+            ..db.violation(Reason::StandbysTooFew, "database.minStandbys")
         });
     }
     let left = db.reached.impact.standbys_left.unwrap_or(0);
@@ -273,7 +275,7 @@ fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
 /// Returns a `StandbysTooFew` violation with its remedy. If another experiment hits the primary,
 /// this one already selects only replicas, so the remedy is to wait.
 fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
-    let reason = ReasonCode::StandbysTooFew;
+    let reason = Reason::StandbysTooFew;
     let limit = "database.minStandbys";
     let other = db.context.wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
@@ -313,7 +315,7 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
         ),
         field: remedy.field,
         remedy: remedy.advice,
-        ..db.violation(ReasonCode::QuorumLost, "database.quorum")
+        ..db.violation(Reason::QuorumLost, "database.quorum")
     }
 }
 
@@ -329,7 +331,7 @@ pub(super) fn state(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: cause,
             permitted: "Healthy".to_owned(),
             remedy: "retry when the database is healthy and idle".to_owned(),
-            ..db.violation(ReasonCode::DatabaseUnhealthy, "database.state")
+            ..db.violation(Reason::DatabaseUnhealthy, "database.state")
         })
     })
 }
@@ -367,7 +369,7 @@ pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
             permitted,
             message,
             remedy: remedy.to_owned(),
-            ..db.violation(ReasonCode::ReplicationLagExceeded, "database.maxReplicationLag")
+            ..db.violation(Reason::ReplicationLagExceeded, "database.maxReplicationLag")
         })
     })
 }
@@ -394,7 +396,7 @@ mod tests {
     fn primary_is_protected_by_default() {
         Fixture::database(3, 1).assert_satisfies(&json!({"database": {}}));
         let violation = hits_primary(2).single_violation(&json!({"database": {}}));
-        assert_eq!(violation.code(), ReasonCode::PrimaryAtRisk);
+        assert_eq!(violation.reason, Reason::PrimaryAtRisk);
         assert_eq!(
             violation.message,
             "the experiment can hit ledger-0, the primary of StatefulSet shop/ledger"
@@ -431,7 +433,7 @@ mod tests {
         let limits = json!({"database": {"primary": "WithHealthyStandby"}});
         hits_primary(1).assert_satisfies(&limits);
         let violation = hits_primary(0).single_violation(&limits);
-        assert_eq!(violation.code(), ReasonCode::StandbysTooFew);
+        assert_eq!(violation.reason, Reason::StandbysTooFew);
         let two = json!({"database": {"primary": "WithHealthyStandby", "minStandbys": 2}});
         hits_primary(2).assert_satisfies(&two);
         hits_primary(1).single_violation(&two);
@@ -450,7 +452,7 @@ mod tests {
         };
         together(1).assert_satisfies(&limits);
         let violation = together(0).with_live_experiment(None).single_violation(&limits);
-        assert_eq!(violation.code(), ReasonCode::StandbysTooFew);
+        assert_eq!(violation.reason, Reason::StandbysTooFew);
         // The experiment already selects only replicas.
         assert_eq!(violation.remedy, "retry after PodChaos chaos-testing/other has ended");
     }
@@ -462,7 +464,7 @@ mod tests {
         fixture.database_mut().quorum = Quorum::Majority(3);
         fixture.assert_satisfies(&json!({"database": {}}));
         let violation = fixture.single_violation(&json!({"database": {"quorum": "Ignore"}}));
-        assert_eq!(violation.code(), ReasonCode::PrimaryAtRisk);
+        assert_eq!(violation.reason, Reason::PrimaryAtRisk);
         fixture.database_mut().quorum = Quorum::None;
         fixture.single_violation(&json!({"database": {}}));
         // Only pods that are not members can be hit, and those take no writes.
@@ -476,7 +478,7 @@ mod tests {
         fixture.database_mut().quorum = Quorum::Majority(3);
         fixture.impact().quorum_kept = Some(false);
         let violation = fixture.single_violation(&json!({"database": {}}));
-        assert_eq!(violation.code(), ReasonCode::QuorumLost);
+        assert_eq!(violation.reason, Reason::QuorumLost);
         assert_eq!((violation.measured.as_str(), violation.permitted.as_str()), ("1", "2"));
         assert_eq!(violation.remedy, "reduce the value to 33 or less");
         fixture.impact().quorum_kept = Some(true);
@@ -500,7 +502,7 @@ mod tests {
         for change in changes {
             let mut fixture = Fixture::database(3, 1);
             change(fixture.database_mut());
-            assert_eq!(fixture.single_violation(&healthy).code(), ReasonCode::DatabaseUnhealthy);
+            assert_eq!(fixture.single_violation(&healthy).reason, Reason::DatabaseUnhealthy);
             fixture.assert_satisfies(&json!({"database": {"state": "Any"}}));
         }
     }

@@ -1,9 +1,9 @@
 //! Describes the databases that depend on what an experiment can take down.
 
-use crate::api::common::added::Strictness;
+use crate::api::policy::Strictness;
 use crate::guard::blast::{DependencyLoss, lost_dependencies};
 use crate::guard::policy::context::LimitContext;
-use crate::guard::policy::{PolicyCase, ReasonCode, Violation};
+use crate::guard::policy::{PolicyCase, Reason, Violation};
 use crate::model::inventory::{DependencyRole, GroupId, Inventory};
 
 /// Number of losses that a verdict names. Each volume of Longhorn is one.
@@ -39,7 +39,9 @@ fn describe(loss: &DependencyLoss<'_>, databases: &[GroupId], inventory: &Invent
 }
 
 pub(in crate::guard::policy) fn violations(context: &LimitContext<'_>) -> Vec<Violation> {
-    if context.policy.dependencies == Strictness::Warn {
+    if context.policy.database_limits().and_then(|limits| limits.dependencies)
+        != Some(Strictness::Deny)
+    {
         return Vec::new();
     }
     let inventory = context.inventory();
@@ -55,7 +57,7 @@ pub(in crate::guard::policy) fn violations(context: &LimitContext<'_>) -> Vec<Vi
             message: describe(loss, &protected, inventory),
             remedy: "select fewer of its pods, or create an Exemption that permits DependencyLost"
                 .to_owned(),
-            ..context.violation(ReasonCode::DependencyLost, "database.dependencies")
+            ..context.violation(Reason::DependencyLost, "database.dependencies")
         })
     };
     losses(context.case).iter().filter_map(violation).take(MAX_NAMED).collect()

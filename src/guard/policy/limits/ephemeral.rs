@@ -3,7 +3,7 @@
 use crate::guard::policy::accepted_risks::is_accepted;
 use crate::guard::policy::accepted_risks::reason::Reason as Risk;
 use crate::guard::policy::context::{LimitContext, ReachedGroup};
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::assessment::ephemeral_engine;
 use crate::model::inventory::ACCEPT_RISK;
 
@@ -32,6 +32,6 @@ fn violation(context: &LimitContext<'_>, reached: &ReachedGroup<'_>) -> Option<V
             "if its data may be lost, give it the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
             risk.name()
         ),
-        ..context.violation(ReasonCode::PrimaryAtRisk, "database.primary")
+        ..context.violation(Reason::PrimaryAtRisk, "database.primary")
     })
 }

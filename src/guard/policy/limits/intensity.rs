@@ -7,7 +7,7 @@ use crate::api::policy::limits::IntensityLimits;
 use crate::base::calendar::format_duration;
 use crate::chaos::{Action, Fault, Intensity};
 use crate::guard::policy::context::LimitContext;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 
 /// An intensity value. Only values of the same variant are compared.
 #[derive(Clone, Copy, PartialEq, PartialOrd)]
@@ -116,7 +116,7 @@ fn check_dimension(
         remedy: format!("set {} to {permitted} or less", dimension.setting),
         permitted: permitted.to_string(),
         field: fault.field.clone(),
-        ..context.violation(ReasonCode::IntensityExceeded, dimension.limit)
+        ..context.violation(Reason::IntensityExceeded, dimension.limit)
     })
 }
 

@@ -66,7 +66,7 @@ limits! {
     "protects" => armed::armed, |_| true;
     "protected" => reach::protected, |it| it.limits.protected;
     "optIn" => reach::opt_in, |it| it.limits.opt_in.is_some();
-    "requireRecognition" => caveats::recognition, |policy| policy.require_recognition;
+    "requireRecognition" => caveats::recognition, |policy| policy.limits.require_recognition;
     "accounts" => reach::accounts, |it| it.limits.accounts.is_some();
     "teams.isolate" => super::teams::foreign_reservations, |policy| policy.teams.isolate;
     "teams.requireConsent" => super::teams::missing_consent, |policy| policy.teams.require_consent;

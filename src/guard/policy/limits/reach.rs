@@ -7,7 +7,7 @@ use crate::chaos::{Action, Effect};
 use crate::guard::policy::account::matches_user;
 use crate::guard::policy::context::{ApplicableFault, LimitContext, ReachedGroup};
 use crate::guard::policy::remedy::LargestFault;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::{Group, PodId};
 
 /// Remedy for arbitrary code whose effect is unknown.
@@ -29,7 +29,7 @@ pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
             permitted: "a target that can be resolved".to_owned(),
             field: fault.map(|it| it.field.clone()).unwrap_or_default(),
             remedy: remedy.to_owned(),
-            ..context.violation(ReasonCode::Unresolvable, "every limit")
+            ..context.violation(Reason::Unresolvable, "every limit")
         }
     };
     unknown.map(violation).collect()
@@ -66,7 +66,7 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
                 "change the target so that it excludes namespace {}",
                 reached.group.namespace
             ),
-            ..context.violation(ReasonCode::ProtectedTarget, "protected")
+            ..context.violation(Reason::ProtectedTarget, "protected")
         };
         with_selector_field(context, *reached, violation)
     };
@@ -97,7 +97,7 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
             permitted: label.clone(),
             message: format!("{} has not opted in to chaos", reached.group),
             remedy: format!("add the label {label} to {labelled}"),
-            ..context.violation(ReasonCode::OptInMissing, "optIn")
+            ..context.violation(Reason::OptInMissing, "optIn")
         };
         with_selector_field(context, *reached, violation)
     };
@@ -133,7 +133,7 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
     if matches_user(&accounts.allow, user) {
         return Vec::new();
     }
-    let reason = ReasonCode::AccountDenied;
+    let reason = Reason::AccountDenied;
     let permitted =
         permitted_or_exemption(&accounts.allow.join(" or "), "send the request as ", reason);
     // The author of the parent is no longer known, and may never have been checked against this
@@ -156,7 +156,7 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
 }
 
 /// Returns advice to use one of the permitted values, or an Exemption if the policy permits none.
-fn permitted_or_exemption(permitted: &str, prefix: &str, reason: ReasonCode) -> String {
+fn permitted_or_exemption(permitted: &str, prefix: &str, reason: Reason) -> String {
     if permitted.is_empty() {
         return format!("create an Exemption that permits {}", reason.name());
     }
@@ -177,9 +177,9 @@ pub(super) fn actions(context: &LimitContext<'_>) -> Vec<Violation> {
         remedy: permitted_or_exemption(
             &describe_permitted(actions),
             "use an allowed action: ",
-            ReasonCode::ActionDenied,
+            Reason::ActionDenied,
         ),
-        ..context.violation(ReasonCode::ActionDenied, "actions")
+        ..context.violation(Reason::ActionDenied, "actions")
     };
     denied.map(violation).collect()
 }
@@ -219,9 +219,9 @@ pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
             remedy: permitted_or_exemption(
                 &join(permitted),
                 "use a fault with an allowed effect: ",
-                ReasonCode::EffectDenied,
+                Reason::EffectDenied,
             ),
-            ..context.violation(ReasonCode::EffectDenied, "effects")
+            ..context.violation(Reason::EffectDenied, "effects")
         })
     };
     context.faults.iter().filter_map(violation).collect()
@@ -254,7 +254,7 @@ fn check_corruption(
         ),
         field: applicable.fault.field.clone(),
         remedy: "create an Exemption that permits EffectDenied".to_owned(),
-        ..context.violation(ReasonCode::EffectDenied, "effects")
+        ..context.violation(Reason::EffectDenied, "effects")
     })
 }
 
@@ -272,7 +272,7 @@ mod tests {
     fn protected_pods_may_not_be_reached() {
         Fixture::new(3, 1).assert_satisfies(&json!({"protected": false}));
         let violation = Fixture::new(3, 1).single_violation(&json!({"protected": true}));
-        assert_eq!(violation.code(), ReasonCode::ProtectedTarget);
+        assert_eq!(violation.reason, Reason::ProtectedTarget);
         assert_eq!(violation.remedy, "change the target so that it excludes namespace shop");
     }
 
@@ -287,7 +287,7 @@ mod tests {
         fixture.single_violation(&limits("environment", "production", "Pod"));
         fixture.single_violation(&limits("app", "ledger", "Namespace"));
         let some_pods = fixture.single_violation(&limits("role", "replica", "Either"));
-        assert_eq!(some_pods.code(), ReasonCode::OptInMissing);
+        assert_eq!(some_pods.reason, Reason::OptInMissing);
         assert!(
             some_pods.remedy.ends_with(
                 "add the label role=replica to namespace shop or to every pod that can be hit"
@@ -360,7 +360,7 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.assert_satisfies(&json!({}));
         fixture.fault().effect = Effect::Corrupting;
-        assert_eq!(fixture.single_violation(&json!({})).code(), ReasonCode::EffectDenied);
+        assert_eq!(fixture.single_violation(&json!({})).reason, Reason::EffectDenied);
         fixture.assert_satisfies(&json!({"effects": ["Corrupting"]}));
         fixture.fault().effect = Effect::Down;
         fixture.single_violation(&json!({"effects": ["Degraded"]}));
@@ -373,7 +373,7 @@ mod tests {
         fixture.assert_satisfies(&limits);
         fixture.fault().effect = Effect::Corrupting;
         let violation = fixture.single_violation(&limits);
-        assert_eq!(violation.code(), ReasonCode::EffectDenied);
+        assert_eq!(violation.reason, Reason::EffectDenied);
         assert_eq!(
             violation.message,
             "PodFailure has the effect Corrupting, which no policy can allow on a database such \
@@ -393,7 +393,7 @@ mod tests {
             FaultReach { armed: true, addressable: vec![GroupId(0)], ..FaultReach::default() };
         fixture.blast = BlastRadius { faults: vec![waits], ..BlastRadius::default() };
         let violation = fixture.single_violation(&json!({"effects": ["Corrupting"]}));
-        assert_eq!(violation.code(), ReasonCode::EffectDenied);
+        assert_eq!(violation.reason, Reason::EffectDenied);
         assert_eq!(violation.permitted, "an Exemption");
     }
 
@@ -405,7 +405,7 @@ mod tests {
             what: "a disk of the cloud is detached".to_owned(),
         });
         let violation = fixture.single_violation(&json!({}));
-        assert_eq!(violation.code(), ReasonCode::Unresolvable);
+        assert_eq!(violation.reason, Reason::Unresolvable);
         assert_eq!(
             violation.message,
             "the blast radius is unknown: a disk of the cloud is detached"

@@ -7,7 +7,7 @@ use crate::base::calendar::format_duration;
 use crate::chaos::{Action, Lifetime};
 use crate::guard::blast;
 use crate::guard::policy::context::{ApplicableFault, LimitContext, ReachedGroup, starts_later};
-use crate::guard::policy::{Policy, ReasonCode, Violation};
+use crate::guard::policy::{Policy, Reason, Violation};
 use crate::model::inventory::{ActiveExperiment, PastExperiment};
 
 pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -34,7 +34,7 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
             ),
             remedy: "retry after the other experiments have ended".to_owned(),
             group: Some(reached.impact.group),
-            ..context.violation(ReasonCode::ConcurrencyExceeded, "maxConcurrent")
+            ..context.violation(Reason::ConcurrencyExceeded, "maxConcurrent")
         })
     });
     violations.collect()
@@ -91,7 +91,7 @@ fn interval_violation(context: &LimitContext<'_>, measured: &str, limit: Duratio
     Violation {
         measured: measured.to_owned(),
         permitted: format_duration(limit),
-        ..context.violation(ReasonCode::IntervalTooShort, "minInterval")
+        ..context.violation(Reason::IntervalTooShort, "minInterval")
     }
 }
 
@@ -237,8 +237,8 @@ fn check_duration(
     let (reason, measured) = match applicable.fault.lifetime {
         Lifetime::Instant | Lifetime::Never => return None,
         Lifetime::For(lasts) if lasts <= bound => return None,
-        Lifetime::For(lasts) => (ReasonCode::DurationExceeded, Some(format_duration(lasts))),
-        Lifetime::Forever => (ReasonCode::DurationMissing, None),
+        Lifetime::For(lasts) => (Reason::DurationExceeded, Some(format_duration(lasts))),
+        Lifetime::Forever => (Reason::DurationMissing, None),
     };
     let permitted = format_duration(bound);
     // A fault without a duration field has its own path there.
@@ -309,7 +309,7 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().lifetime = Lifetime::Forever;
         let violation = fixture.single_violation(&json!({"maxDuration": "24h"}));
-        assert_eq!(violation.code(), ReasonCode::DurationMissing);
+        assert_eq!(violation.reason, Reason::DurationMissing);
         for lifetime in [Lifetime::Instant, Lifetime::Never] {
             fixture.fault().lifetime = lifetime;
             fixture.assert_satisfies(&json!({"maxDuration": "1s"}));
@@ -321,7 +321,7 @@ mod tests {
         let fixture = Fixture::new(3, 1).with_live_experiment(None);
         fixture.assert_satisfies(&json!({"maxConcurrent": 2}));
         let violation = fixture.single_violation(&json!({"maxConcurrent": 1}));
-        assert_eq!(violation.code(), ReasonCode::ConcurrencyExceeded);
+        assert_eq!(violation.reason, Reason::ConcurrencyExceeded);
         assert!(
             violation.message.contains("PodChaos chaos-testing/other"),
             "{}",

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::guard::policy::context::{LimitContext, ReachedGroup};
 use crate::guard::policy::remedy::LargestFault;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 use crate::model::inventory::Quorum;
 
 pub(super) fn max_units(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -57,7 +57,7 @@ fn violation(context: &LimitContext<'_>, units: &[ReachedGroup<'_>], limit: u32)
         field: largest.map(|it| it.selector_field()).unwrap_or_default(),
         remedy: format!("select members of at most {limit} of these units"),
         group: units.first().map(|reached| reached.impact.group),
-        ..context.violation(ReasonCode::MaxUnitsExceeded, "database.maxUnits")
+        ..context.violation(Reason::MaxUnitsExceeded, "database.maxUnits")
     }
 }
 
@@ -65,7 +65,7 @@ fn violation(context: &LimitContext<'_>, units: &[ReachedGroup<'_>], limit: u32)
 mod tests {
     use serde_json::json;
 
-    use crate::guard::policy::ReasonCode;
+    use crate::guard::policy::Reason;
     use crate::guard::policy::fixture::Fixture;
     use crate::model::inventory::Quorum;
 
@@ -85,7 +85,7 @@ mod tests {
         fixture.group.unit = "shard-0".into();
         let second = fixture.impact().clone();
         fixture.blast.impacts.push(second);
-        assert_eq!(fixture.single_violation(&limits).code(), ReasonCode::MaxUnitsExceeded);
+        assert_eq!(fixture.single_violation(&limits).reason, Reason::MaxUnitsExceeded);
         fixture.impact().hits = 0;
         fixture.assert_satisfies(&limits);
     }

@@ -5,7 +5,7 @@ use crate::chaos::{Effect, Mode, Tool};
 use crate::guard::policy::context::LimitContext;
 use crate::guard::policy::remedy::amount_field;
 use crate::guard::policy::unlisted::UnlistedTarget;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 
 pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
     let violation = |target: &UnlistedTarget<'_>| Violation {
@@ -22,7 +22,7 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
             }
             None => "limit the target to namespaces that are not protected".to_owned(),
         },
-        ..context.violation(ReasonCode::ProtectedTarget, "protected")
+        ..context.violation(Reason::ProtectedTarget, "protected")
     };
     context.unlisted.iter().map(violation).collect()
 }
@@ -34,7 +34,7 @@ pub(super) fn max_share(context: &LimitContext<'_>, limit: u32) -> Vec<Violation
             measured: percent.to_string(),
             permitted: limit.to_string(),
             message: format!("{percent}% of {} exceeds the limit of {limit}%", target.describe()),
-            ..context.violation(ReasonCode::MaxShareExceeded, "maxSharePercent")
+            ..context.violation(Reason::MaxShareExceeded, "maxSharePercent")
         };
         with_smaller_share(context, target, limit, violation)
     };
@@ -53,7 +53,7 @@ pub(super) fn min_healthy(context: &LimitContext<'_>, minimum: u32) -> Vec<Viola
                 "none of {} would remain, below the minimum of {minimum}",
                 target.describe()
             ),
-            ..context.violation(ReasonCode::MinHealthyBreached, "minHealthy")
+            ..context.violation(Reason::MinHealthyBreached, "minHealthy")
         })?;
         let limit = context.policy.limits.max_share_percent.unwrap_or(50);
         with_smaller_share(context, target, limit.min(99), violation)

@@ -8,7 +8,7 @@ use crate::base::calendar::{ClosedReason, Windows};
 use crate::chaos::{Fault, Lifetime};
 use crate::guard::policy::context::{LimitContext, ReachedGroup, starts_later};
 use crate::guard::policy::windows::{PolicyWindows, WindowTime, describe_start, reason};
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 
 /// Checks whether the experiment is outside the allowed hours or in a blackout, now or before it
 /// ends. A schedule whose runs are separate objects is not checked, because each run is checked
@@ -48,7 +48,7 @@ fn check_backup_blackouts(
         }),
         Err(error) => Some(Violation {
             message: format!("cannot determine the backup schedule of {group}: {error}"),
-            ..context.violation(ReasonCode::Blackout, "windows.blackouts")
+            ..context.violation(Reason::Blackout, "windows.blackouts")
         }),
     }?;
     Some(Violation { group: Some(reached.impact.group), ..violation })
@@ -167,10 +167,7 @@ mod tests {
             late.message,
             "the experiment may still be running at Sat 2026-11-21 16:00 CET, when the allowed hours end"
         );
-        assert_eq!(
-            (late.code(), late.field.as_str()),
-            (ReasonCode::OutsideWindow, "spec.duration")
-        );
+        assert_eq!((late.reason, late.field.as_str()), (Reason::OutsideWindow, "spec.duration"));
     }
 
     #[test]
@@ -179,7 +176,7 @@ mod tests {
             {"name": "month-end", "schedule": "0 12 21 * *", "duration": "2h"}]});
         assert_eq!(violation_at("11:55", &windows), None);
         assert_eq!(violation_at("14:00", &windows), None);
-        assert_eq!(violation_at("11:56", &windows).unwrap().code(), ReasonCode::Blackout);
+        assert_eq!(violation_at("11:56", &windows).unwrap().reason, Reason::Blackout);
         let inside = violation_at("13:59", &windows).unwrap();
         assert_eq!(
             inside.message,
@@ -194,8 +191,8 @@ mod tests {
         let windows = json!({"allow": [{"from": "13:00", "to": "14:00"}], "blackouts": [
             {"name": "freeze", "from": "2026-11-21T12:00:00Z", "to": "2026-11-21T13:00:00Z"}]});
         let violations = fixture.violations(&json!({"windows": windows}));
-        let reasons: Vec<ReasonCode> = violations.iter().map(Violation::code).collect();
-        assert_eq!(reasons, [ReasonCode::OutsideWindow, ReasonCode::Blackout]);
+        let reasons: Vec<Reason> = violations.iter().map(|violation| violation.reason).collect();
+        assert_eq!(reasons, [Reason::OutsideWindow, Reason::Blackout]);
     }
 
     #[test]
@@ -237,7 +234,7 @@ mod tests {
         fixture.backup_facts().schedules.push(BackupSchedule::new("often", ""));
         let blackout = json!({"name": "backups", "fromDatabaseBackups": true});
         let violations = fixture.violations(&json!({"windows": {"blackouts": [blackout]}}));
-        assert_eq!(violations[0].code(), ReasonCode::Blackout);
+        assert_eq!(violations[0].reason, Reason::Blackout);
     }
 
     #[test]
@@ -273,8 +270,9 @@ mod tests {
             fixture.experiment.object.group = group.to_owned();
             fixture.experiment.object.kind = kind.to_owned();
             let violations = fixture.violations(&json!({"windows": windows}));
-            let reasons: Vec<ReasonCode> = violations.iter().map(Violation::code).collect();
-            assert_eq!(reasons, [ReasonCode::OutsideWindow], "{kind}");
+            let reasons: Vec<Reason> =
+                violations.iter().map(|violation| violation.reason).collect();
+            assert_eq!(reasons, [Reason::OutsideWindow], "{kind}");
         }
     }
 

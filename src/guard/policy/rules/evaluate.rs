@@ -7,7 +7,7 @@ use super::compile::{CompiledRules, Rule};
 use super::inputs::{RuleInputs, VARIABLES};
 use crate::cel::{CostBudget, EvalError, EvalResult, Program, Scope, Value};
 use crate::guard::policy::context::LimitContext;
-use crate::guard::policy::{ReasonCode, Violation};
+use crate::guard::policy::{Reason, Violation};
 
 /// Maximum number of steps for one rule, including the variables that it is the first to read.
 pub const MAX_STEPS_PER_RULE: u64 = 1_000_000;
@@ -91,7 +91,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
                 Ok(false) => return None,
                 Err(failure) => {
                     let name = format!("condition {}", condition.name);
-                    let violation = context.violation(ReasonCode::RuleFailed, &name);
+                    let violation = context.violation(Reason::RuleFailed, &name);
                     failures.push(self.error_violation(
                         &condition.compile_expression,
                         &failure,
@@ -151,12 +151,12 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
                     remedy: format!("evaluated to false: {subexpression}"),
                     measured: subexpression,
                     permitted: abbreviate(rule.compile_expression.source()),
-                    own_reason: rule.reason.clone(),
-                    ..context.violation(ReasonCode::RuleNotKept, &name)
+                    custom_reason: rule.reason.clone(),
+                    ..context.violation(Reason::RuleNotKept, &name)
                 }
             }
             Err(failure) => {
-                let violation = context.violation(ReasonCode::RuleFailed, &name);
+                let violation = context.violation(Reason::RuleFailed, &name);
                 self.error_violation(&rule.compile_expression, &failure, violation)
             }
         }
@@ -304,7 +304,7 @@ mod tests {
     use serde_json::{Value as Json, json};
 
     use crate::guard::policy::fixture::{Fixture, policy};
-    use crate::guard::policy::{PolicySet, ReasonCode, evaluate};
+    use crate::guard::policy::{PolicySet, Reason, evaluate};
 
     #[test]
     fn subexpression_search_is_charged_to_the_policy() {
@@ -314,7 +314,7 @@ mod tests {
         let policies = PolicySet::compile(&[policy(&json!({"rules": rules}))]).unwrap();
         let found = evaluate(&policies, &Fixture::new(3, 1).case());
         assert_eq!(found.len(), 20);
-        assert!(found.iter().all(|it| it.code() == ReasonCode::RuleNotKept));
+        assert!(found.iter().all(|it| it.reason == Reason::RuleNotKept));
         // Twenty rules leave less than half of the steps, and each search takes twice as many as
         // its rule.
         assert!(found.iter().any(|it| it.measured == "blast.hits > 5"));
@@ -336,7 +336,7 @@ mod tests {
         let rule = json!({"name": "odd", "expression": "([true] + dyn([1]))[1]"});
         let policies = PolicySet::compile(&[policy(&json!({"rules": [rule]}))]).unwrap();
         let found = evaluate(&policies, &Fixture::new(3, 1).case());
-        assert_eq!(found[0].code(), ReasonCode::RuleFailed);
+        assert_eq!(found[0].reason, Reason::RuleFailed);
         assert!(found[0].message.contains("expression returned int, expected bool"));
     }
 

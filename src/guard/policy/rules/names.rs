@@ -1,7 +1,7 @@
 //! Validation of the names and reasons in a policy.
 
 use crate::api::reason::is_reason;
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 
 /// Required format of a name or a reason.
 pub(super) struct NameFormat {
@@ -24,7 +24,7 @@ pub(super) const NAME: NameFormat = NameFormat {
 
 /// Format of a custom reason.
 pub(super) const REASON: NameFormat = NameFormat {
-    is_valid: |text| is_reason(text) && !ReasonCode::is_reserved(text),
+    is_valid: |text| is_reason(text) && !Reason::is_reserved(text),
     expected: "a PascalCase identifier that is not one of firebreak's built-in reasons, such as \"OwnerMissing\"",
 };
 

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
+use crate::api::history::HistoryPageSpec;
 use crate::api::history::database_record::DatabaseRecord;
-use crate::api::history::deletion::DeletionRecords;
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::model::inventory::objects::volumes::ReleasedVolume;
@@ -32,7 +32,7 @@ struct ConfirmedDeletion {
 }
 
 fn confirmed_in(page: &Object) -> Vec<ConfirmedDeletion> {
-    let requests = DeletionRecords::of(page.value()).unwrap_or_default().0.into_iter();
+    let requests = HistoryPageSpec::read(page).unwrap_or_default().deletions.into_iter();
     // The record of the database has a confirmation that the webhook did not see being given.
     let own = DatabaseRecord::of(page.value()).filter(|record| !record.confirmation.is_empty());
     requests

@@ -42,7 +42,7 @@ pub(super) fn find(cluster: &Cluster, rules: &[Value]) -> Vec<Breach> {
 pub(super) fn reasons(cluster: &Cluster, rules: &[Value]) -> Vec<&'static str> {
     assert!(!cluster.inventory.active().is_empty(), "no chaos is live");
     let found = find(cluster, rules).into_iter();
-    found.map(|it| it.violation.code().name()).collect()
+    found.map(|it| it.violation.reason.name()).collect()
 }
 
 /// Builds a pod-failure that is in effect on `pg-1`, until 10:03.

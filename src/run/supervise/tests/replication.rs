@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::breach::{NONE, degraded_cnpg, find, limits, live_failure, reasons, strict};
 use super::{Cluster, database, labelled, network_policy, with_status};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 
 #[test]
 fn old_timeline_during_a_fault_is_no_breach() {
@@ -35,8 +35,7 @@ fn write_stall_is_a_breach_where_every_member_writes() {
             json!({"firebreak.dev/database": "etcd", "firebreak.dev/synchronous": "all"});
         let cluster = Cluster::new(&objects, &[labelled(&network_policy("cut"))]);
         let found = find(&cluster, &rules);
-        let stalls =
-            found.iter().any(|breach| breach.violation.code() == ReasonCode::WritesCanStall);
+        let stalls = found.iter().any(|breach| breach.violation.reason == Reason::WritesCanStall);
         assert_eq!(stalls, is_breach, "{states}: {found:?}");
     }
 }

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::{Cluster, failure, paused, recorded, run_of, schedule, with_spec, with_status};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::run::supervise::stall::{Stall, stalls};
 
 /// Builds a Schedule. Times are in November 2026, such as `21T10:00:00`.
@@ -59,7 +59,7 @@ fn schedule_that_is_paused_or_waits_for_its_run_is_not_stalled() {
 fn stall_names_the_tick_and_the_command_that_restarts_the_schedule() {
     let found = find(&[schedule("s")], "21T11:30:00");
     let violation = &found[0].violation;
-    assert_eq!(violation.code(), ReasonCode::ScheduleStalled);
+    assert_eq!(violation.reason, Reason::ScheduleStalled);
     assert!(violation.message.contains("2026-11-21T10:00:00Z"));
     assert!(violation.remedy.contains("kubectl annotate schedule.chaos-mesh.org/s -n db"));
 }

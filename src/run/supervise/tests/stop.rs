@@ -10,7 +10,7 @@ use super::{
 use crate::api::stop::{StopState, StoppedObject};
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, judge};
-use crate::guard::policy::{PolicySet, ReasonCode, Violation};
+use crate::guard::policy::{PolicySet, Reason};
 use crate::run::state::STOP_REASON;
 use crate::run::supervise::attempt::{Attempt, StopError, StopErrorKind};
 use crate::run::supervise::stop::{
@@ -95,7 +95,7 @@ fn cases() -> Vec<Case> {
 
 /// Judges an update during a stop, under a policy that denies all chaos. Returns the reasons of a
 /// denial.
-fn denial(old: &Value, new: &Value) -> Vec<ReasonCode> {
+fn denial(old: &Value, new: &Value) -> Vec<Reason> {
     let cluster = Cluster::with(&[old.clone(), emergency_stop(&json!({}))]);
     let policy = object(&json!({"apiVersion": super::FIREBREAK, "kind": "BlastRadiusPolicy",
         "metadata": {"name": "p"}, "spec": {"limits": {"protected": true}}}));
@@ -107,7 +107,7 @@ fn denial(old: &Value, new: &Value) -> Vec<ReasonCode> {
     let policies = PolicySet::compile([&policy]).unwrap();
     let verdict = judge(&cluster.inventory, &policies, &request, now());
     let violations = verdict.violations.iter().filter(|_| verdict.decision == Decision::Deny);
-    violations.map(Violation::code).collect()
+    violations.map(|violation| violation.reason).collect()
 }
 
 #[test]
@@ -167,7 +167,7 @@ fn resume_patch_undoes_the_stop_and_is_denied_while_the_stop_exists() {
         };
         assert!(!method(&chaos).is_requested(&object(&after)), "{after}");
         assert_eq!(after["metadata"]["annotations"], json!({}));
-        assert!(denial(&before, &after).contains(&ReasonCode::EmergencyStop), "{after}");
+        assert!(denial(&before, &after).contains(&Reason::EmergencyStop), "{after}");
     }
 }
 

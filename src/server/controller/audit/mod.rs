@@ -292,7 +292,7 @@ impl Auditor {
 /// Hashes which objects have which findings. Their messages change more often.
 fn hash_findings(findings: &Findings) -> u64 {
     let each = findings.iter().flat_map(|(object, violations)| {
-        violations.iter().map(move |it| (object, it.code(), &it.policy))
+        violations.iter().map(move |it| (object, it.reason, &it.policy))
     });
     hash_of(each.collect::<Vec<_>>())
 }

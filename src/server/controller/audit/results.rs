@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 
 use crate::admit::audit::AuditVerdict;
 use crate::cluster::k8s::backup::BackupCoverage;
-use crate::guard::policy::{Enforcement, ReasonCode, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Policy name under which the backup coverage of a database is reported.
 const BACKUPS_POLICY: &str = "backups";
 /// Policy name for violations that belong to no policy.
 const BUILT_IN_POLICY: &str = "firebreak";
 /// Reasons which mean that the evaluation failed, as opposed to finding a violation.
-const EVALUATION_ERRORS: [ReasonCode; 3] =
-    [ReasonCode::InventoryUnavailable, ReasonCode::PolicyInvalid, ReasonCode::RuleFailed];
+const EVALUATION_ERRORS: [Reason; 3] =
+    [Reason::InventoryUnavailable, Reason::PolicyInvalid, Reason::RuleFailed];
 
 /// Outcome of evaluating a policy for an object, ordered worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -94,7 +94,7 @@ pub fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
         }
         BackupCoverage::Unknown(why) => (
             ResultKind::Error,
-            ReasonCode::BackupUnknown.name(),
+            Reason::BackupUnknown.name(),
             format!("cannot determine whether the database has backups: {why}"),
         ),
     };
@@ -111,7 +111,7 @@ pub fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
 pub(super) fn violation_result(violation: &Violation) -> PolicyResult {
     let kind = match (violation.enforcement, &violation.exempted_by) {
         (_, Some(_)) => ResultKind::Skip,
-        _ if EVALUATION_ERRORS.contains(&violation.code()) => ResultKind::Error,
+        _ if EVALUATION_ERRORS.contains(&violation.reason) => ResultKind::Error,
         (Enforcement::Deny, None) => ResultKind::Fail,
         (Enforcement::Warn | Enforcement::Audit, None) => ResultKind::Warn,
     };

@@ -47,7 +47,7 @@ pub(super) async fn read_keys(
     let label = format!("Secret {namespace}/{name}");
     match api.storage_secret::<Secret>(namespace, name, false).await {
         Ok(None) => Ok(None),
-        Ok(Some(secret)) => keys_of(&secret, defaults.ca_key.as_deref())
+        Ok(Some(secret)) => keys_of(&secret, defaults.ca_key())
             .map(Some)
             .map_err(|missing| format!("{label} has no {missing}")),
         Err(kube::Error::Api(status)) if status.code == 403 => Err(format!(

@@ -5,8 +5,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kube::Client;
 
-use crate::api::notification::NotificationEvent;
-use crate::api::notification::outbox::Notification;
+use crate::api::notification::{Notification, NotificationEvent};
 use crate::base::object::Object;
 use crate::cluster::k8s::events::OnceEmitter;
 use crate::cluster::telemetry::metrics::metrics;

@@ -6,9 +6,9 @@ use tokio::time::sleep;
 
 use super::Notifier;
 use super::events::MAX_AGE;
-use crate::api::history::deletion::{DeletionRecord, DeletionRecords};
-use crate::api::notification::Event;
-use crate::api::notification::outbox::Notification;
+use crate::api::history::HistoryPageSpec;
+use crate::api::history::deletion::DeletionRecord;
+use crate::api::notification::{Notification, NotificationEvent};
 use crate::cluster::k8s::record_pages::selector_after;
 use crate::cluster::k8s::watch::Mirror;
 use crate::run::history::HISTORY_PAGE;
@@ -53,8 +53,8 @@ impl DeletionPages {
         let pages = self.0.last_known().unwrap_or_default();
         // Pages are sorted by their dates, and those of more than two days ago have expired.
         let recent = pages.iter().rev().take(8);
-        let records = recent.filter_map(|page| DeletionRecords::of(page.value()).ok());
-        records.flat_map(|records| records.0).map(|record| notification(&record)).collect()
+        let records = recent.filter_map(|page| HistoryPageSpec::read(page).ok());
+        records.flat_map(|records| records.deletions).map(|record| notification(&record)).collect()
     }
 }
 
@@ -64,6 +64,6 @@ fn notification(record: &DeletionRecord) -> Notification {
     lines.push(format!("Details: firebreak backups --deleted {namespace}/{name}"));
     let subject = format!("{kind} {namespace}/{name}");
     let cause = format!("{} {}", time.0, record.effect);
-    Notification::new(Event::DatabaseDeleted, subject, cause, time.0, lines.join("\n"))
+    Notification::new(NotificationEvent::DatabaseDeleted, subject, cause, time.0, lines.join("\n"))
         .in_namespaces([namespace.as_str()])
 }

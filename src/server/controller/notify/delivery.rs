@@ -8,9 +8,7 @@ use tokio::time::timeout;
 
 use super::DEFAULT_SECRET;
 use super::request::{self, DeliveryError};
-use crate::api::notification::is_secret_key;
-use crate::api::notification::outbox::Notification;
-use crate::api::notification::{NotificationRouteSpec, SecretKeySpec};
+use crate::api::notification::{Notification, NotificationRouteSpec, SecretKeySpec, is_secret_key};
 use crate::cluster::k8s::dynamic::with_timeout;
 use crate::cluster::k8s::{Clock, proxy};
 use crate::cluster::tls::http_client::fetch_via;

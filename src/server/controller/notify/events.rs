@@ -10,14 +10,12 @@ use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use jiff::Timestamp;
 use ring::digest::{SHA256, digest};
-use serde_json::Value;
 
 use super::runs::of_run;
 use crate::admit::view::View;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::sanctioned::SanctionedExperimentStatus;
-use crate::api::notification::outbox::Notification;
-use crate::api::notification::{Event, NotificationEvent, NotificationRouteSpec};
+use crate::api::notification::{Notification, NotificationEvent, NotificationRouteSpec};
 use crate::base::identity::{self, AUTHOR};
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs::{self, StoredRun, created};
@@ -40,14 +38,13 @@ const ID_BYTES: usize = 12;
 impl Notification {
     /// Creates a notification. `cause` distinguishes it from others of this type and subject.
     pub(crate) fn new(
-        event: impl Into<Event>,
+        event: NotificationEvent,
         subject: impl Display,
         cause: impl Display,
         time: Timestamp,
         mut message: String,
     ) -> Self {
-        let event = event.into();
-        let hash = digest(&SHA256, format!("{event}\n{subject}\n{cause}").as_bytes());
+        let hash = digest(&SHA256, format!("{event:?}\n{subject}\n{cause}").as_bytes());
         message.truncate(message.floor_char_boundary(MAX_MESSAGE_BYTES));
         Self {
             id: BASE64_URL_SAFE_NO_PAD.encode(hash.as_ref().get(..ID_BYTES).unwrap_or_default()),
@@ -109,14 +106,18 @@ pub(super) struct Sources {
 impl Sources {
     /// Returns the notifications that a route selects, oldest first. Those about what was over
     /// before the route was created are left out.
-    pub(super) fn for_route(&self, route: &Route, created: Timestamp) -> Vec<Notification> {
+    pub(super) fn for_route(
+        &self,
+        route: &NotificationRouteSpec,
+        created: Timestamp,
+    ) -> Vec<Notification> {
         let runs = self.runs.iter().flat_map(|it| of_run(it, self.now));
         let experiments = self.experiments.iter().flat_map(|it| self.of_experiment(it));
         let mut all: Vec<Notification> = runs.chain(experiments).flatten().collect();
         all.extend(self.stops.iter().map(|it| self.of_stop(it)));
         all.extend(self.announcements.iter().cloned());
-        all.extend(self.stale_backups(&route.spec));
-        all.extend(self.of_exemptions(&route.spec));
+        all.extend(self.stale_backups(&route));
+        all.extend(self.of_exemptions(&route));
         all.retain(|it| it.time.0 >= created && !it.is_expired(self.now) && selects(route, it));
         all.sort_by_key(|it| it.time);
         all
@@ -151,7 +152,7 @@ impl Sources {
             created(object).unwrap_or(self.now)
         );
         about_stop(
-            NotificationEvent::EmergencyStop.into(),
+            NotificationEvent::EmergencyStop,
             object,
             &summary,
             &self.view.inventory,
@@ -161,7 +162,7 @@ impl Sources {
 
     fn stale_backups(&self, route: &NotificationRouteSpec) -> impl Iterator<Item = Notification> {
         let of_route =
-            route.backup_max_age.map(|age| Thresholds { max_age: age.0, ..Thresholds::DEFAULT });
+            route.max_backup_age.map(|age| Thresholds { max_age: age.0, ..Thresholds::DEFAULT });
         let inventory = &self.view.inventory;
         inventory.groups().filter_map(move |(id, group)| {
             let database = Assessment::of_data(inventory, group, self.now)
@@ -207,7 +208,7 @@ impl Sources {
                     .unwrap_or_default(),
                 spec.reason
             );
-            let new = |event: Event, cause: Timestamp, time| {
+            let new = |event: NotificationEvent, cause: Timestamp, time| {
                 Notification::new(
                     event,
                     format!("Exemption {}", exemption.name),
@@ -217,19 +218,21 @@ impl Sources {
                 )
                 .in_namespaces(spec.objects.namespaces.iter().flatten().map(String::as_str))
             };
-            all.extend(exemption.created.map(|time| new(Event::ExemptionCreated, time, time)));
+            all.extend(
+                exemption.created.map(|time| new(NotificationEvent::ExemptionCreated, time, time)),
+            );
             if let Some(own) = exemption.as_override() {
                 let time =
                     if exemption.is_active(self.now) { Some(self.now) } else { exemption.created };
                 let message = format!("{own}\nTo end it: {}", own.end_command());
                 all.extend(time.map(|time| Notification {
                     message,
-                    ..new(Event::OverrideCreated, until, time)
+                    ..new(NotificationEvent::OverrideCreated, until, time)
                 }));
             } else if exemption.is_active(self.now)
                 && until.duration_since(self.now).unsigned_abs() <= notice
             {
-                all.push(new(NotificationEvent::ExemptionExpiring.into(), until, self.now));
+                all.push(new(NotificationEvent::ExemptionExpiring, until, self.now));
             }
         }
         all
@@ -238,11 +241,11 @@ impl Sources {
 
 /// Returns the notification for an EmergencyStop that was deleted.
 pub(super) fn released(stop: &Object, inventory: &Inventory, now: Timestamp) -> Notification {
-    about_stop(Event::StopReleased, stop, "It no longer denies chaos.", inventory, now)
+    about_stop(NotificationEvent::StopReleased, stop, "It no longer denies chaos.", inventory, now)
 }
 
 fn about_stop(
-    event: Event,
+    event: NotificationEvent,
     object: &Object,
     summary: &str,
     inventory: &Inventory,
@@ -263,35 +266,19 @@ fn about_stop(
         .in_namespaces(namespaces)
 }
 
-/// The spec of a NotificationRoute, whose struct cannot hold every [`Event`].
-pub(super) struct Route {
-    pub(super) spec: NotificationRouteSpec,
-    events: Vec<Event>,
-}
+pub(super) fn selects(route: &NotificationRouteSpec, notification: &Notification) -> bool {
+    let has_event = if route.events.is_empty() {
+        notification.event.is_sent_by_default()
+    } else {
+        route.events.contains(&notification.event)
+    };
+    let has_outcome = route.outcomes.is_empty()
+        || notification.outcome.is_none_or(|outcome| route.outcomes.contains(&outcome));
+    let has_namespace = route.namespaces.is_empty()
+        || notification.namespaces.is_empty()
+        || notification.namespaces.iter().any(|name| route.namespaces.contains(name));
 
-impl Route {
-    pub(super) fn parse(mut spec: Value) -> serde_json::Result<Self> {
-        let events = spec.as_object_mut().and_then(|fields| fields.remove("events"));
-        Ok(Self {
-            events: events.map(serde_json::from_value).transpose()?.unwrap_or_default(),
-            spec: serde_json::from_value(spec)?,
-        })
-    }
-}
-
-pub(super) fn selects(Route { spec: route, events }: &Route, it: &Notification) -> bool {
-    let is_everywhere = route.namespaces.is_empty() || it.namespaces.is_empty();
-    (events.is_empty()
-        && matches!(
-            it.event,
-            Event::Standard(_)
-                | Event::DatabaseDeleted
-                | Event::OverrideCreated
-                | Event::GuardRemoved
-        )
-        || events.contains(&it.event))
-        && (route.outcomes.is_empty() || it.outcome.iter().all(|it| route.outcomes.contains(it)))
-        && (is_everywhere || it.namespaces.iter().any(|it| route.namespaces.contains(it)))
+    has_event && has_outcome && has_namespace
 }
 
 #[cfg(test)]
@@ -353,8 +340,11 @@ status:
         };
         let mut spec = route.clone();
         (spec["format"], spec["url"]) = (json!("Slack"), json!({"key": "url"}));
-        let found = sources.for_route(&Route::parse(spec).unwrap(), created.parse().unwrap());
-        found.iter().map(|it| format!("{} {}", it.event, it.subject)).collect()
+        let found = sources.for_route(
+            &serde_json::from_value::<NotificationRouteSpec>(spec).unwrap(),
+            created.parse().unwrap(),
+        );
+        found.iter().map(|it| format!("{:?} {}", it.event, it.subject)).collect()
     }
 
     #[test]

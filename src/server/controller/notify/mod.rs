@@ -23,9 +23,10 @@ use super::leader::{LeaderTask, task};
 use super::passes::{Pace, Passes};
 use super::queue::Requeue;
 use super::run::RunCaches;
-use crate::api::notification::NotificationEvent;
-use crate::api::notification::TEST_ANNOTATION;
-use crate::api::notification::outbox::{Notification, Outbox};
+use crate::api::notification::{
+    Notification, NotificationEvent, NotificationRouteSpec, NotificationRouteStatus,
+    TEST_ANNOTATION,
+};
 use crate::base::object::Object;
 use crate::cluster::k8s::Clock;
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
@@ -36,7 +37,7 @@ use crate::cluster::telemetry::metrics::{Family, Sample, metrics};
 use deletions::DeletionPages;
 pub(crate) use delivery::Courier;
 pub(crate) use events::Announcements;
-use events::{Route, Sources};
+use events::Sources;
 use risks::RiskMonitor;
 
 pub(crate) const ROUTE: &str = "NotificationRoute";
@@ -149,11 +150,12 @@ impl Notifier {
         sources: &Sources,
         is_complete: bool,
     ) -> Result<(), ApiError> {
-        let parsed = Route::parse(cached.value()["spec"].clone())
-            .map_err(|error| ApiError::Unavailable(format!("spec: {error}")))?;
+        let parsed =
+            serde_json::from_value::<NotificationRouteSpec>(cached.value()["spec"].clone())
+                .map_err(|error| ApiError::Unavailable(format!("spec: {error}")))?;
         let current = sources.for_route(&parsed, created(cached).unwrap_or_default());
         let plan = |route: &Object| {
-            let stored: Outbox = stored_runs::status(route);
+            let stored: NotificationRouteStatus = stored_runs::status(route);
             let mut status = stored.clone();
             status.enqueue(&current, is_complete, sources.now);
             (status != stored, next_to_send(route, &status, sources), status)
@@ -173,7 +175,7 @@ impl Notifier {
         let Some(notification) = next else {
             return Ok(());
         };
-        let result = self.courier.deliver(&parsed.spec, &notification).await;
+        let result = self.courier.deliver(&parsed, &notification).await;
         if let Err(error) = &result {
             tracing::warn!(
                 route = route.reference().name,
@@ -181,12 +183,12 @@ impl Notifier {
                 "failed to deliver notification"
             );
         }
-        if notification.event == NotificationEvent::Test.into() {
+        if notification.event == NotificationEvent::Test {
             status.tested = route.annotation(TEST_ANNOTATION).map(str::to_owned);
             status.test_error = result.as_ref().err().map(|it| it.message.clone());
         }
         // A test that succeeds ends the backoff, and one that fails does not start it.
-        if result.is_ok() || notification.event != NotificationEvent::Test.into() {
+        if result.is_ok() || notification.event != NotificationEvent::Test {
             status.record(&notification.id, result, (self.now)());
         }
         match client.write_status(&route, &json!(status)).await {
@@ -201,7 +203,7 @@ impl Notifier {
 }
 
 fn failures(route: &Object) -> Sample {
-    let status: Outbox = stored_runs::status(route);
+    let status: NotificationRouteStatus = stored_runs::status(route);
     Sample {
         family: Family::NotificationFailures,
         labels: vec![route.reference().name.clone()],
@@ -210,7 +212,11 @@ fn failures(route: &Object) -> Sample {
 }
 
 /// Returns the test that a user has asked for, or else the notification that is due.
-fn next_to_send(route: &Object, status: &Outbox, sources: &Sources) -> Option<Notification> {
+fn next_to_send(
+    route: &Object,
+    status: &NotificationRouteStatus,
+    sources: &Sources,
+) -> Option<Notification> {
     let asked = route.annotation(TEST_ANNOTATION);
     let test = asked.filter(|_| asked != status.tested.as_deref()).map(|cause| {
         let message = "This route works.".to_owned();

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::events::MAX_AGE;
 use super::request::DeliveryError;
 use crate::api::common::values::Rfc3339Time;
-use crate::api::notification::outbox::{Notification, Outbox};
+use crate::api::notification::{Notification, NotificationRouteStatus};
 
 const MAX_PENDING: usize = 100;
 /// Maximum number of remembered IDs. Further events wait until others have ended.
@@ -16,7 +16,7 @@ const MAX_QUEUED: usize = 10_000;
 const FIRST_RETRY: Duration = Duration::from_secs(2);
 const MAX_RETRY: Duration = Duration::from_mins(15);
 
-impl Outbox {
+impl NotificationRouteStatus {
     /// Queues the events that are new, as far as there is room. If `current` is complete, the IDs
     /// of events that have ended are forgotten.
     pub(super) fn enqueue(&mut self, current: &[Notification], is_complete: bool, now: Timestamp) {
@@ -79,7 +79,7 @@ mod tests {
     #[test]
     fn burst_is_sent_once_and_in_order_through_a_bounded_queue() {
         let current = events(250);
-        let mut status = Outbox::default();
+        let mut status = NotificationRouteStatus::default();
         let mut sent = Vec::new();
         for _ in 0..300 {
             status.enqueue(&current, true, START);
@@ -98,7 +98,7 @@ mod tests {
 
     #[test]
     fn failures_back_off_until_the_notification_expires() {
-        let mut status = Outbox::default();
+        let mut status = NotificationRouteStatus::default();
         let mut now = START;
         let mut delays = Vec::new();
         status.enqueue(&events(1), true, now);
@@ -118,7 +118,7 @@ mod tests {
     #[test]
     fn rejected_notification_does_not_block_the_next() {
         let current = events(2);
-        let mut status = Outbox::default();
+        let mut status = NotificationRouteStatus::default();
         status.enqueue(&current, true, START);
         let rejection = DeliveryError { is_rejected: true, .."too large".to_owned().into() };
         status.record(&current[0].id, Err(rejection), START);

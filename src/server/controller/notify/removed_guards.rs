@@ -9,10 +9,9 @@ use tokio::time::sleep;
 
 use super::ROUTE;
 use super::delivery::Courier;
-use super::events::{Route, selects};
+use super::events::selects;
 use crate::api::history::intervention::Intervention;
-use crate::api::notification::Event;
-use crate::api::notification::outbox::Notification;
+use crate::api::notification::{Notification, NotificationEvent, NotificationRouteSpec};
 use crate::base::object::Object;
 use crate::cluster::k8s::Task;
 use crate::cluster::k8s::dynamic::DynamicClient;
@@ -46,8 +45,13 @@ impl Courier {
         let Intervention { object, user, effect, .. } = removal;
         let message =
             format!("By {user}: {effect}.\nTo see what is still guarded: firebreak doctor");
-        let notification =
-            Notification::new(Event::GuardRemoved, object, removal.time(), removal.time(), message);
+        let notification = Notification::new(
+            NotificationEvent::GuardRemoved,
+            object,
+            removal.time(),
+            removal.time(),
+            message,
+        );
         let client = DynamicClient::new(self.client.clone());
         for _ in 0..MAX_ATTEMPTS {
             match list_all(&client, ROUTE).await {
@@ -62,10 +66,11 @@ impl Courier {
     }
 
     async fn send(&self, stored: &Object, notification: &Notification) {
-        let route = Route::parse(stored.value()["spec"].clone()).ok();
+        let route =
+            serde_json::from_value::<NotificationRouteSpec>(stored.value()["spec"].clone()).ok();
         let Some(route) = route.filter(|route| selects(route, notification)) else { return };
         for _ in 0..MAX_ATTEMPTS {
-            let Err(error) = self.deliver(&route.spec, notification).await else { return };
+            let Err(error) = self.deliver(&route, notification).await else { return };
             tracing::warn!(
                 route = stored.reference().name,
                 error = error.message,

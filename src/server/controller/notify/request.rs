@@ -11,9 +11,8 @@ use jiff::fmt::rfc2822::DateTimeParser;
 use ring::hmac;
 use serde_json::{Value, json};
 
-use crate::api::notification::outbox::Notification;
 use crate::api::notification::{
-    Event, NotificationEvent, NotificationFormat, NotificationRouteSpec,
+    Notification, NotificationEvent, NotificationFormat, NotificationRouteSpec,
 };
 use crate::base::object::escape_invisible;
 use crate::cluster::tls::http_client::HttpResponse;
@@ -68,16 +67,7 @@ pub(super) fn build(
 }
 
 /// Returns the title of an event, and the end of its CloudEvents type.
-fn names(event: Event) -> (&'static str, &'static str) {
-    let event = match event {
-        Event::ExemptionCreated => return ("Exemption created", "exemption.created"),
-        Event::StopReleased => return ("Emergency stop released", "emergency_stop.released"),
-        Event::RiskFound => return ("Risk found", "risk.found"),
-        Event::DatabaseDeleted => return ("Database deleted", "database.deleted"),
-        Event::OverrideCreated => return ("Override created", "override.created"),
-        Event::GuardRemoved => return ("Guard removed", "guard.removed"),
-        Event::Standard(event) => event,
-    };
+fn names(event: NotificationEvent) -> (&'static str, &'static str) {
     match event {
         NotificationEvent::RunFinished => ("Run finished", "run.finished"),
         NotificationEvent::ApprovalNeeded => ("Approval needed", "approval.needed"),
@@ -87,6 +77,12 @@ fn names(event: Event) -> (&'static str, &'static str) {
         NotificationEvent::BackupStale => ("Backup is stale", "backup.stale"),
         NotificationEvent::ExemptionExpiring => ("Exemption expires soon", "exemption.expiring"),
         NotificationEvent::Test => ("Test", "test"),
+        NotificationEvent::ExemptionCreated => ("Exemption created", "exemption.created"),
+        NotificationEvent::StopReleased => ("Emergency stop released", "emergency_stop.released"),
+        NotificationEvent::RiskFound => ("Risk found", "risk.found"),
+        NotificationEvent::DatabaseDeleted => ("Database deleted", "database.deleted"),
+        NotificationEvent::OverrideCreated => ("Override created", "override.created"),
+        NotificationEvent::GuardRemoved => ("Guard removed", "guard.removed"),
     }
 }
 

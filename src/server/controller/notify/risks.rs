@@ -13,8 +13,7 @@ use tokio::time::{Instant, sleep};
 use super::Notifier;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::{HistoryPage, ReportedRun};
-use crate::api::notification::Event;
-use crate::api::notification::outbox::Notification;
+use crate::api::notification::{Notification, NotificationEvent};
 use crate::cluster::k8s::dynamic::{ApiError, with_timeout};
 use crate::cluster::telemetry::metrics::metrics;
 use crate::cluster::telemetry::metrics::table::AddedFamily;
@@ -143,7 +142,7 @@ impl RiskMonitor {
                 finding.fix
             );
             let notification =
-                Notification::new(Event::RiskFound, group, reason.name(), now, message);
+                Notification::new(NotificationEvent::RiskFound, group, reason.name(), now, message);
             current
                 .entry(finding.group)
                 .or_default()

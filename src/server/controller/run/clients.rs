@@ -61,18 +61,19 @@ impl KnownLogins {
 
 pub(super) fn safety_probes(loaded: &LoadedRun) -> SafetyProbes {
     let plan = &loaded.run.plan;
+    let objectives = loaded.spec.objectives.unwrap_or_default();
     let settings = ClientSettings {
-        load: loaded.stored.client_fields().load,
+        load: loaded.spec.load,
         patience: if plan.evidence == InjectionEvidence::Pods || region::is_drill(&loaded.spec) {
             SHUTDOWN_PATIENCE
         } else {
             plan.max_no_primary
         },
-        max_data_loss: loaded.stored.client_fields().objectives.max_data_loss.map(|limit| limit.0),
+        max_data_loss: objectives.max_data_loss.map(|limit| limit.0),
     };
     let targets = loaded.run.status.pinned.iter().flatten().map(|pod| pod.name.clone());
     SafetyProbes::new(&loaded.spec.safety, settings)
-        .with_evidence(loaded.stored.client_fields().evidence_probe, targets.collect())
+        .with_evidence(loaded.spec.evidence_probe.clone(), targets.collect())
 }
 
 fn expected_effect(loaded: &LoadedRun) -> Option<ExpectedEffect> {
@@ -115,12 +116,12 @@ impl Scheduler {
             expected: expected_effect(loaded),
             max_lag: loaded.run.plan.max_lag,
         });
-        let fields = loaded.stored.client_fields();
-        let effect = fields.evidence_probe.map_or(view.effect, |name| {
-            declared_effect(&name, observed)
-                .filter(|_| self.prober.shows_fault(&loaded.run.uid, &name))
+        let objectives = loaded.spec.objectives.unwrap_or_default();
+        let effect = loaded.spec.evidence_probe.as_ref().map_or(view.effect, |name| {
+            declared_effect(name, observed)
+                .filter(|_| self.prober.shows_fault(&loaded.run.uid, name))
         });
-        let view = ClientView { objectives: fields.objectives, effect, ..view };
+        let view = ClientView { objectives, effect, ..view };
         let inventory = self.views.view((self.now)()).inventory;
         match logins::wrong_database(&loaded.spec, &loaded.run.namespace, &inventory) {
             None => view,

@@ -9,9 +9,7 @@ use super::emergency_stop::{Stops, stop_reason};
 use super::observe::unobserved;
 use super::{ReplicaRole, Scheduler};
 use crate::api::experiment::status::RunPhase;
-use crate::api::restore_test::{
-    FAILED_EXPERIMENTS, FAILURE_FIELDS, RestoreTestSpec, TestedDatabase,
-};
+use crate::api::restore_test::{RestoreTestSpec, TestedDatabase};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::ApiError;
 use crate::cluster::k8s::stored_runs::{LoadedRun, resource_version};
@@ -86,40 +84,44 @@ impl Scheduler {
         };
         let target = restore_test_ref(&run.namespace, source);
         let stored = self.client.get(&target).await?;
-        let stored_spec = stored.as_ref().map_or(&Value::Null, |record| &record.value()["spec"]);
+        let earlier = stored.as_ref().map(RestoreTestSpec::read).unwrap_or_default();
         let list_after = |failure| {
+            let exists = |name: &str| self.may_have_experiment(&run.namespace, name);
             failed_experiments::after_drill(
-                &stored_spec[FAILED_EXPERIMENTS],
+                earlier.failed_experiments,
                 &run.spec.experiment,
                 failure,
-                |name| self.may_have_experiment(&run.namespace, name),
+                exists,
             )
         };
-        let failure = failure_record(&run.name, status);
-        let mut patch = if let Some(spec) = &failure {
-            let mut patch = json!({"spec": spec});
-            if let Some(other_failure) = spec.get("otherFailure") {
-                patch["spec"][FAILED_EXPERIMENTS] = list_after(Some(other_failure));
+
+        let mut patch = if let Some(mut spec) = failure_record(&run.name, status) {
+            if spec.other_failure.is_some() {
+                spec.failed_experiments = list_after(spec.other_failure.clone());
             }
-            patch
+            json!({"spec": spec})
         } else {
-            let spec = RestoreTestSpec {
+            let mut spec = json!(RestoreTestSpec {
                 database: TestedDatabase { name: source.name.clone(), uid: source.uid.clone() },
-                restored_at: revert.requested_at,
-                run: run.name.clone(),
+                restored_at: Some(revert.requested_at),
+                run: Some(run.name.clone()),
                 restore_seconds: restore.restore_seconds,
                 data_age_seconds: restore.data_age_seconds,
-            };
-            let unchecked = checks_nothing(&loaded.spec).then_some("true");
-            let mut patch = json!({"metadata": {"annotations": {UNCHECKED_ANNOTATION: unchecked}}, "spec": spec});
-            // Null removes what an earlier drill found.
-            patch["spec"]["dataAgeSeconds"] = json!(spec.data_age_seconds);
-            for field in FAILURE_FIELDS {
-                patch["spec"][field] = Value::Null;
+                failure: None,
+                other_failure: None,
+                failed_experiments: list_after(None),
+            });
+            // Null removes what an earlier drill found, and this one did not.
+            for field in ["dataAgeSeconds", "failure", "otherFailure", "failedExperiments"] {
+                if spec.get(field).is_none() {
+                    spec[field] = Value::Null;
+                }
             }
-            patch["spec"][FAILED_EXPERIMENTS] = list_after(None);
-            patch
+
+            let unchecked = checks_nothing(&loaded.spec).then_some("true");
+            json!({"metadata": {"annotations": {UNCHECKED_ANNOTATION: unchecked}}, "spec": spec})
         };
+
         if let Some(stored) = &stored {
             // Another drill of the database may end at the same time.
             patch["metadata"]["resourceVersion"] = json!(resource_version(stored));

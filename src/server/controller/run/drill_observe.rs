@@ -6,7 +6,7 @@ use super::drill_network::review_isolation;
 use super::{ReplicaRole, Scheduler};
 use crate::api::experiment::restore::{RestoreMethod, RestoreSource, RestoreSpec};
 use crate::api::experiment::status::{CheckOutcome, RunOutcome, RunPhase};
-use crate::api::restore_test::FAILURE_FIELDS;
+use crate::api::restore_test::RestoreTestSpec;
 use crate::base::object::ObjectRef;
 use crate::cluster::k8s::dynamic::ApiError;
 use crate::cluster::k8s::stored_runs::{LoadedRun, firebreak_ref};
@@ -193,7 +193,11 @@ impl Scheduler {
         if status.outcome == Some(RunOutcome::Failed) {
             let name = &loaded.run.name;
             return Ok(found.is_some_and(|record| {
-                FAILURE_FIELDS.iter().any(|field| record.value()["spec"][field]["run"] == *name)
+                let spec = RestoreTestSpec::read(&record);
+                [spec.failure, spec.other_failure]
+                    .iter()
+                    .flatten()
+                    .any(|drill| drill.run.as_ref() == Some(name))
             }));
         }
         let at = found.and_then(|it| it.at(&["spec", "restoredAt"])?.as_str()?.parse().ok());

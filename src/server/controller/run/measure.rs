@@ -20,12 +20,7 @@ use crate::run::target;
 
 impl Scheduler {
     /// Adds the resilience metrics to a run that enters `Closing`.
-    pub(super) fn add_metrics(
-        &self,
-        loaded: &mut LoadedRun,
-        step: &mut Step,
-        clients: &ClientView,
-    ) {
+    pub(super) fn add_metrics(&self, loaded: &LoadedRun, step: &mut Step, clients: &ClientView) {
         let before = loaded.run.status.phase;
         let closes = step.status.phase == RunPhase::Closing && before != RunPhase::Closing;
         if !closes || step.status.injected_at.is_none() {
@@ -61,7 +56,7 @@ impl Scheduler {
             if matches!(clients.rows, RowComparison::Different(_)) {
                 metrics.data_inconsistent = Some(true);
             }
-            loaded.stored.clients = Some(measured.clone());
+            step.status.clients = Some(measured.clone());
         }
         step.status.metrics = Some(metrics);
     }

@@ -13,7 +13,7 @@ use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::cluster::k8s::stored_runs::LoadedRun;
 use crate::guard::judge::judge_again;
-use crate::guard::policy::{Enforcement, PolicySet, ReasonCode};
+use crate::guard::policy::{Enforcement, PolicySet, Reason};
 
 /// Returns the hash that identifies a policy set in the status of a run.
 pub(super) fn policy_set_hash(policies: &PolicySet) -> String {
@@ -51,7 +51,7 @@ pub(super) fn current_denial(
         }
         let mut denying = verdict.enforced(Enforcement::Deny);
         let violation =
-            denying.find(|it| !it.code().needs_no_policy() && !is_transient(it.code()))?;
+            denying.find(|it| !it.reason.needs_no_policy() && !is_transient(it.reason))?;
         let policy = &violation.policy;
         let reason = violation.reason_name();
         Some(format!("policy {policy} now denies the fault: {reason}, {}", violation.message))
@@ -64,6 +64,6 @@ pub(super) fn current_denial(
 
 /// Whether the fault itself, or the passing of time, can cause a violation. Each window specifies
 /// separately whether it ends running faults.
-fn is_transient(code: ReasonCode) -> bool {
+fn is_transient(code: Reason) -> bool {
     matches!(code.traits().depends_on, DependsOn::Conditions | DependsOn::Time)
 }

@@ -21,7 +21,6 @@ use super::metrics::record_transition;
 use super::{ReplicaRole, Scheduler, recovery};
 use crate::admit::view::View;
 use crate::api::common::values::Rfc3339Time;
-use crate::api::experiment::clients::CLIENTS;
 use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::ApiError;
@@ -155,7 +154,7 @@ impl Scheduler {
         self.record_probes(&loaded, &observed, role);
         let clients = self.client_view(&loaded, &observed, role);
         let mut step = self.decide(&loaded, &observed, clients.clone());
-        self.add_metrics(&mut loaded, &mut step, &clients);
+        self.add_metrics(&loaded, &mut step, &clients);
         let ends = step.status.phase == RunPhase::Reverting;
         let series = (role == ReplicaRole::Leader).then(|| self.series(&loaded, &observed));
         if self.recovery_samples.defer(&loaded, &step) {
@@ -260,10 +259,7 @@ impl Scheduler {
         stored: &StoredRun,
         after: &ExperimentRunStatus,
     ) -> Result<Option<Object>, ApiError> {
-        let mut status = status_json(after)?;
-        if let Some(clients) = &stored.clients {
-            status[CLIENTS] = serde_json::json!(clients);
-        }
+        let status = status_json(after)?;
         match self.client.write_status(&stored.object, &status).await {
             Ok(written) => {
                 self.unacked_writes.forget(stored.uid());

@@ -24,7 +24,7 @@ use crate::guard::judge::{Decision, Verdict, judge};
 use crate::guard::ledger::{
     Reservation, State, TENTATIVE_TIMEOUT, ledgers_for_groups, ledgers_for_verdict,
 };
-use crate::guard::policy::{Enforcement, ReasonCode};
+use crate::guard::policy::{Enforcement, Reason};
 use crate::model::inventory::{GroupId, Inventory};
 use crate::run::observed::RunReservation;
 use crate::server::webhook::reservations::{JudgedRequest, Ledgers, ViolationsFn};
@@ -138,7 +138,7 @@ impl RunReservations {
         let messages = verdict.violations.iter().map(|it| it.message.clone());
         let messages: Vec<String> = messages.chain(verdict.warnings.iter().cloned()).collect();
         let mut denying = verdict.enforced(Enforcement::Deny);
-        if denying.all(|it| ReasonCode::TRANSIENT.contains(&it.code())) {
+        if denying.all(|it| Reason::TRANSIENT.contains(&it.reason)) {
             return Err(StoreError::Failed(messages.join("; ")));
         }
         history.record(loaded, &verdict.violations, now);

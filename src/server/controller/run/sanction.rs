@@ -6,7 +6,6 @@ use serde_json::{Value, json};
 
 use super::Scheduler;
 use super::approval::copy_approval;
-use crate::api::experiment::clients::ClientFields;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::experiment::status::RunPhase;
 use crate::api::policy::GROUP;
@@ -92,8 +91,7 @@ fn freeze_patch(
     sanctioned: &CompiledExperiment,
 ) -> Result<Value, ApiError> {
     let spec = serde_json::to_value(&sanctioned.spec);
-    let mut spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
-    ClientFields::copy(&experiment.value()["spec"], &mut spec);
+    let spec = spec.map_err(|error| ApiError::Unavailable(error.to_string()))?;
     let mut patch = json!({
         "metadata": {"resourceVersion": stored.resource_version(),
             "annotations": {GENERATION: sanctioned.timetable.generation.to_string(),
@@ -115,9 +113,7 @@ const SCHEDULING_FIELDS: [&str; 6] =
 pub(super) fn matches_frozen(experiment: &Object, run: &StoredRun) -> bool {
     let current = policy::read::<SanctionedExperimentSpec>(experiment).ok();
     let current = current.as_ref().and_then(comparable_spec);
-    current.is_some()
-        && current == run.experiment().and_then(comparable_spec)
-        && ClientFields::of(&experiment.value()["spec"]) == run.client_fields()
+    current.is_some() && current == run.experiment().and_then(comparable_spec)
 }
 
 /// Returns the part of a spec that affects runs, normalized for comparison.

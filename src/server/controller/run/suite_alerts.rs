@@ -6,8 +6,8 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use crate::api::experiment::suite::{DatabaseProgress, ExperimentSuiteStatus, ProofState};
+use crate::api::notification::Notification;
 use crate::api::notification::NotificationEvent::ScheduleStopped;
-use crate::api::notification::outbox::Notification;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
 use crate::cluster::telemetry::metrics::metrics;

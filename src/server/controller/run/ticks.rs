@@ -24,7 +24,6 @@ use crate::admit::view::View;
 use crate::admit::windows::closed_windows;
 use crate::api::common::condition::Condition;
 use crate::api::common::values::Rfc3339Time;
-use crate::api::experiment::clients::ClientFields;
 use crate::api::experiment::run::ExperimentRunSpec;
 use crate::api::experiment::sanctioned::SanctionedExperimentStatus;
 use crate::api::experiment::status::RunPhase;
@@ -376,7 +375,6 @@ fn run_manifest(
             }]},
         "spec": spec,
     });
-    ClientFields::copy(&object.value()["spec"], &mut run["spec"]["frozen"]);
     if let Some(suite) = object.label(SUITE_LABEL) {
         run["metadata"]["labels"] = json!({SUITE_LABEL: suite});
     }

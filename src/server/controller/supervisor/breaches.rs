@@ -8,8 +8,7 @@ use tokio::time::{Instant, sleep};
 
 use super::Supervisor;
 use crate::admit::view::View;
-use crate::api::notification::NotificationEvent;
-use crate::api::notification::outbox::Notification;
+use crate::api::notification::{Notification, NotificationEvent};
 use crate::api::policy::BreachAction;
 use crate::api::stop::{StopState, StoppedObject};
 use crate::base::object::{Object, ObjectRef};
@@ -101,7 +100,7 @@ impl Supervisor {
         memory.retry_at.retain(|_, at| *at > Instant::now());
         for breach in &pass.breaches {
             if let Some(it) = existing.get(&breach.object) {
-                let reason = breach.violation.code().name();
+                let reason = breach.violation.reason.name();
                 self.announce(breach, existing.root(it).object, view, reason, describe(breach));
             }
         }
@@ -213,7 +212,7 @@ impl Supervisor {
                 continue;
             };
             let policy = violation.policy.as_str();
-            let reason = violation.code().name();
+            let reason = violation.reason.name();
             let labels = [&it.namespace, &it.kind, &it.name, policy, reason];
             if let Some(emitting) =
                 self.events.emit(found.object, "PolicyBreached", labels, &describe(breach))
@@ -231,7 +230,7 @@ impl Supervisor {
         for Stall { schedule, violation } in stalls {
             if let Some(found) = existing.get(schedule) {
                 let message = format!("{}; {}", violation.message, violation.remedy);
-                drop(self.events.emit(found.object, violation.code().name(), &message, &message));
+                drop(self.events.emit(found.object, violation.reason.name(), &message, &message));
             }
             samples.push(sample(Family::StalledSchedules, &[&schedule.namespace, &schedule.name]));
             findings.entry(schedule.clone()).or_default().push(violation.clone());
@@ -287,7 +286,7 @@ fn examine(view: &View, objects: &[Arc<Object>], now: jiff::Timestamp) -> Pass {
 
 fn describe(breach: &Breach) -> String {
     let it = &breach.violation;
-    format!("{} (policy {}): {}", it.code().name(), it.policy, it.message)
+    format!("{} (policy {}): {}", it.reason.name(), it.policy, it.message)
 }
 
 fn sample(family: Family, labels: &[&str]) -> Sample {

@@ -7,7 +7,7 @@ use crate::admit::access::Requirement;
 use crate::base::request::Request;
 use crate::chaos::Permission;
 use crate::guard::judge::{self, Verdict};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::server::webhook::deadline::end_of;
 use crate::server::webhook::recognition::Authorizer;
 
@@ -37,7 +37,7 @@ pub(crate) async fn access_denial(
         let all = all.join("; you must also be allowed to ");
         format!("{}, so you must be allowed to {all}", unmet.cause)
     };
-    Some(judge::deny_always(request, ReasonCode::AccountDenied, unmet.field, &cause))
+    Some(judge::deny_always(request, Reason::AccountDenied, unmet.field, &cause))
 }
 
 fn alternatives(required: &Requirement) -> String {

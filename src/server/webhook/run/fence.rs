@@ -13,7 +13,7 @@ use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::stored_runs::{RUN_KIND, StoredRun, chaos_object_ref, firebreak_ref};
 use crate::guard::judge::{self, Verdict};
-use crate::guard::policy::ReasonCode;
+use crate::guard::policy::Reason;
 use crate::run::pin;
 use crate::run::pin::{FENCE_ANNOTATION, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
 use crate::server::webhook::deadline::within;
@@ -80,7 +80,7 @@ impl Fence {
             FenceResult::Matches => None,
             FenceResult::AlreadyJudged => Some(Verdict::passed(request, PART_OF_A_RUN)),
             FenceResult::Denied(reason) => {
-                Some(judge::deny_always(request, ReasonCode::NotOfItsRun, LABELS_FIELD, &reason))
+                Some(judge::deny_always(request, Reason::NotOfItsRun, LABELS_FIELD, &reason))
             }
         }
     }

@@ -1,12 +1,11 @@
 //! The NotificationRoute custom resource.
 
-pub(crate) mod outbox;
-
 use kube::CustomResource;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::common::values::{DurationString, Rfc3339Time};
+use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::api::experiment::status::RunOutcome;
 
 /// Sends selected events to one receiver.
@@ -33,7 +32,7 @@ use crate::api::experiment::status::RunOutcome;
     "rule": "!has(self.maxBackupAge) || !has(self.backupMaxAge)",
     "message": "backupMaxAge is a deprecated alias of maxBackupAge; set only maxBackupAge",
 }]))]
-#[schemars(transform = add_max_backup_age)]
+#[schemars(transform = add_backup_max_age)]
 pub struct NotificationRouteSpec {
     /// Format of the requests: `Slack` or `CloudEvents`.
     pub format: NotificationFormat,
@@ -61,8 +60,8 @@ pub struct NotificationRouteSpec {
     pub namespaces: Vec<String>,
     /// Age of a database's latest backup at which `BackupStale` is sent. Defaults to `26h`, or to two
     /// hours more than the longest interval of a less frequent schedule.
-    #[serde(default, alias = "maxBackupAge", skip_serializing_if = "Option::is_none")]
-    pub backup_max_age: Option<DurationString>,
+    #[serde(default, alias = "backupMaxAge", skip_serializing_if = "Option::is_none")]
+    pub max_backup_age: Option<DurationString>,
     /// Time before the end of an Exemption at which `ExemptionExpiring` is sent. Defaults to `24h`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub exemption_notice: Option<DurationString>,
@@ -72,12 +71,12 @@ pub struct NotificationRouteSpec {
     pub cluster: Option<String>,
 }
 
-/// Adds the alias `maxBackupAge` to the schema, and marks `backupMaxAge` as deprecated.
-fn add_max_backup_age(schema: &mut schemars::Schema) {
+/// Stored routes may have the field under this name, which the API server would otherwise drop.
+fn add_backup_max_age(schema: &mut schemars::Schema) {
     let Some(properties) = schema.get_mut("properties") else {
         return;
     };
-    properties["maxBackupAge"] = properties["backupMaxAge"].clone();
+    properties["backupMaxAge"] = properties["maxBackupAge"].clone();
     properties["backupMaxAge"]["description"] = "Deprecated alias of `maxBackupAge`.".into();
 }
 
@@ -105,7 +104,6 @@ pub struct SecretKeySpec {
 
 /// Type of a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-#[schemars(transform = add_optional_events)]
 pub enum NotificationEvent {
     /// A run has finished.
     RunFinished,
@@ -123,55 +121,38 @@ pub enum NotificationEvent {
     ExemptionExpiring,
     /// A user has asked for a test. It is sent whatever `events` says.
     Test,
-}
-
-macro_rules! optional_events {
-    ($($event:ident,)+) => {
-        /// Any type of notification. [`NotificationEvent`] cannot get more variants, because callers match it.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-        pub(crate) enum Event {
-            $($event,)+
-            /// An event that routes send by default.
-            #[serde(untagged)]
-            Standard(NotificationEvent),
-        }
-
-        /// The events that were added to the schema later.
-        const OPTIONAL_EVENTS: &[Event] = &[$(Event::$event,)+];
-    };
-}
-
-// A new event goes here, so that stored routes send no more than they did.
-optional_events! {
+    /// An Exemption was created.
     ExemptionCreated,
+    /// An EmergencyStop was deleted.
     StopReleased,
+    /// A database has a new risk.
     RiskFound,
-    // Routes send these by default, because they occur only once their features are used.
+    /// A database was deleted.
     DatabaseDeleted,
+    /// An override was created.
     OverrideCreated,
+    /// Databases have lost their guard.
     GuardRemoved,
 }
 
-impl From<NotificationEvent> for Event {
-    fn from(event: NotificationEvent) -> Self {
-        Self::Standard(event)
-    }
-}
-
-impl std::fmt::Display for Event {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        if let Self::Standard(event) = self {
-            write!(f, "{event:?}")
-        } else {
-            write!(f, "{self:?}")
+impl NotificationEvent {
+    /// Whether a route without `events` sends it. A new event may be sent by default only if it
+    /// occurs with a new feature, so that stored routes send no more than they did.
+    pub(crate) fn is_sent_by_default(self) -> bool {
+        match self {
+            Self::RunFinished
+            | Self::ApprovalNeeded
+            | Self::Breach
+            | Self::EmergencyStop
+            | Self::ScheduleStopped
+            | Self::BackupStale
+            | Self::ExemptionExpiring
+            | Self::Test
+            | Self::DatabaseDeleted
+            | Self::OverrideCreated
+            | Self::GuardRemoved => true,
+            Self::ExemptionCreated | Self::StopReleased | Self::RiskFound => false,
         }
-    }
-}
-
-fn add_optional_events(schema: &mut schemars::Schema) {
-    if let Some(variants) = schema.get_mut("oneOf").and_then(|list| list.as_array_mut()) {
-        let schema_of = |event| serde_json::json!({"type": "string", "const": event});
-        variants.extend(OPTIONAL_EVENTS.iter().map(schema_of));
     }
 }
 
@@ -211,7 +192,6 @@ pub struct NotificationRouteStatus {
 /// One event to deliver.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = outbox::add_run)]
 pub struct Notification {
     /// Identifier, which is the same for every attempt.
     pub id: String,
@@ -229,6 +209,33 @@ pub struct Notification {
     pub outcome: Option<RunOutcome>,
     /// Human-readable description.
     pub message: String,
+    /// The run that the event is about. These are fields of a CloudEvent's `data`.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub run: Option<NotifiedRun>,
+}
+
+/// The facts of a run in a notification.
+#[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase")]
+pub struct NotifiedRun {
+    /// The database or workload.
+    pub(crate) target: Option<SubjectSpec>,
+    /// Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
+    pub(crate) fault: Option<String>,
+    /// Machine-readable reason for the outcome.
+    pub(crate) reason: Option<String>,
+    /// True if the outcome says whether the target recovers.
+    pub(crate) conclusive: Option<bool>,
+    /// Whether the target recovered, if that is known.
+    pub(crate) recovered: Option<bool>,
+    /// Upper bound of the recovery time.
+    pub(crate) recovery_seconds: Option<f64>,
+    /// Total time in which clients were not served.
+    pub(crate) downtime_seconds: Option<f64>,
+    /// Duration of a drill's restore.
+    pub(crate) restore_seconds: Option<u64>,
+    /// True if no probe watched the fault.
+    pub(crate) availability_not_measured: Option<bool>,
 }
 
 /// Annotation of a route whose every new value asks for a test.
@@ -247,11 +254,12 @@ mod tests {
     fn description_of_events_names_each_optional_one() {
         let schema = schemars::schema_for!(NotificationRouteSpec);
         let description = schema.pointer("/properties/events/description").unwrap().to_string();
-        for event in OPTIONAL_EVENTS {
-            let is_default = [Event::DatabaseDeleted, Event::OverrideCreated, Event::GuardRemoved]
-                .contains(event);
-            let is_excepted = description.contains(&format!("`{event}`"));
-            assert_ne!(is_default, is_excepted, "{event}: {description}");
+        let variants =
+            schema.pointer("/$defs/NotificationEvent/oneOf").unwrap().as_array().unwrap();
+        for variant in variants {
+            let event = NotificationEvent::deserialize(&variant["const"]).unwrap();
+            let is_excepted = description.contains(&format!("`{event:?}`"));
+            assert_ne!(event.is_sent_by_default(), is_excepted, "{event:?}: {description}");
         }
     }
 
@@ -262,7 +270,7 @@ mod tests {
             assert!(schema.pointer(&format!("/properties/{field}")).is_some(), "{field}");
             let spec = serde_json::json!({"format": "Slack", "url": {"key": "url"}, field: "2h"});
             let spec: NotificationRouteSpec = serde_json::from_value(spec).unwrap();
-            assert_eq!(spec.backup_max_age.unwrap().0.as_secs(), 7_200);
+            assert_eq!(spec.max_backup_age.unwrap().0.as_secs(), 7_200);
         }
     }
 }
