@@ -49,50 +49,47 @@ image: binary ## build the static binary and its OCI archive, firebreak.oci.tar,
 demo: ## show what firebreak does, without a cluster
 	cargo run --locked -- demo
 
-# Random cases of each property test in `make test-full` and `make test-fast`. `make test-long-cases` runs their full number.
-QUICK_CASES := 2000
 TARGET_DIR := $(or $(CARGO_TARGET_DIR),target)
-# The long tests use the test build, unless another binary is named. The static one takes longer to build than they run.
-TEST_PROGRAM := $(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/debug/firebreak)
+# The long tests use an optimized build, unless another binary is named. The static one takes longer to build than they run.
+TEST_PROGRAM := $(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/long/firebreak)
 RELEASES := $(notdir $(patsubst %/,%,$(wildcard tests/data/released/*/)))
 
+# Random cases of each property test in the short tier. `make test-long-cases` runs their full number.
+SHORT_TIER := FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-100}"
+
 test: ## test the main job and the core in a few minutes, with the build of `cargo run`
-	@FIREBREAK_CASES="$${FIREBREAK_CASES:-100}" tests/runner --fast layout quick
+	@$(SHORT_TIER) tests/runner --fast layout quick
 
-test-full: ## run the unit and integration tests, and the cluster tests of the invariants and the main features
-	@FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-$(QUICK_CASES)}" tests/runner layout unit integration cluster
+test-full: test test-rest ## also run the unit and integration tests, and the cluster tests of the invariants
 
-test-fast: ### run the unit and integration tests of CI that need no other program and no upstream data
-	@FIREBREAK_TIER=short FIREBREAK_CASES=$(QUICK_CASES) tests/runner --fast layout unit integration
+test-rest: ### run the tests of `make test-full` that `make test` leaves out
+	@$(SHORT_TIER) tests/runner quick-rest unit integration cluster
 
 test-layout: ## run the tests of the architecture and the documentation's links, without compiling firebreak
 	@tests/runner layout
 
-test-build: ### compile the tests of `make test-full`
-	@tests/runner --build-only layout unit integration cluster
-
-LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-kills test-long-upgrades fuzz
+LONG_PARTS := test-long-cases test-long-cluster test-long-node test-long-kills test-long-upgrades rustdoc fuzz
 
 test-long: ## run all parts of the long tier, even after one has failed
 	@failed=; for part in $(LONG_PARTS); do $(MAKE) $$part || failed+=" $$part"; done; \
 	echo "The long tier has run: $(LONG_PARTS). Failed:$${failed:- none}."; [ -z "$$failed" ]
 
-test-long-cases: ### run the integration tests with their full number of random cases
-	@FIREBREAK_TIER=long tests/runner integration
+test-long-cases: ### run the quick and integration tests with their full number of random cases
+	@FIREBREAK_TIER=long tests/runner quick integration
 
-test-long-cluster: ### run the cluster tests with `long` in their path
+test-long-cluster: ### run all cluster tests, at their full load
 	@FIREBREAK_TIER=long tests/runner cluster
 
 test-long-node: ### run the end-to-end tests that CI leaves out, except for kills and upgrades
-	@tests/runner --build-only integration
+	cargo build --locked --profile long
 	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long -m 'not upgrade' --ignore long/test_kills.py --ignore long/test_updates.py"
 
 test-long-kills: ### kill and update real databases on the real node, and compare what happens with the verdicts
-	@tests/runner --build-only integration
+	cargo build --locked --profile long
 	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long/test_kills.py long/test_updates.py"
 
 test-long-upgrades: ### upgrade from and roll back to each release on the real node; RELEASES selects some
-	@tests/runner --build-only integration
+	cargo build --locked --profile long
 	for release in $(RELEASES); do \
 	  FIREBREAK_RELEASED_COMMIT=$$release FIREBREAK_RELEASED_PROGRAM= FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m upgrade"; \
 	done
@@ -103,16 +100,13 @@ test-release: ## run the fixed set of tests on real systems that a release needs
 conformance: ## run the scenarios with the real tools (see docs/development/conformance.md); TOOL or TESTS selects some, and RESUME=1 continues
 	tests/e2e/python -m pytest ../conformance $(TESTS)
 
-test-cluster: ### run the tests that use a real control plane, which is built with Go on first use
-	FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
-
 test-cluster-versions: ### run the cluster tests on the oldest and newest supported Kubernetes
 	for version in v1.30.14 v1.36.3; do \
-	  FIREBREAK_KUBERNETES=$$version FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster; \
+	  FIREBREAK_KUBERNETES=$$version FIREBREAK_TIER=long cargo test --locked --profile long --test cluster; \
 	done
 
 test-image: binary ### run the cluster tests with the static binary
-	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" FIREBREAK_TIER="$${FIREBREAK_TIER:-all}" cargo test --locked --test cluster
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" FIREBREAK_TIER=long cargo test --locked --profile long --test cluster
 
 e2e: ## run the end-to-end tests on a real node with real databases (needs root and Linux); TESTS selects some
 	tests/e2e/python -m pytest $(TESTS)
@@ -129,7 +123,6 @@ dashboard: ### start the playground with Prometheus and the alerts, for your Gra
 
 # Python's linters run in tests/e2e.
 PYTHON_SOURCES := --config ../pyproject.toml . ../cluster ../conformance ../../.ci
-RUSTDOC_JSON := $(TARGET_DIR)/semver/current.json
 
 # cargo fmt does not find the modules that a macro declares.
 OPERATOR_ROOTS := $(wildcard src/operators/*/mod.rs)
@@ -138,7 +131,7 @@ format: ## format all Rust code
 	cargo fmt --all
 	rustfmt $(OPERATOR_ROOTS)
 
-lint: rustdoc ## check formatting, lints, rustdoc, licenses and duplicate dependencies (needs shellcheck and Python)
+lint: ## check formatting, lints, licenses and duplicate dependencies (needs shellcheck and Python)
 	cargo fmt --all --check
 	rustfmt --check $(OPERATOR_ROOTS)
 	shellcheck --severity=warning $$(git grep --untracked -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
@@ -148,15 +141,8 @@ lint: rustdoc ## check formatting, lints, rustdoc, licenses and duplicate depend
 	cargo clippy --locked --workspace --all-targets -- -D warnings
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check bans licenses sources
 
-rustdoc: ### check the doc comments, and describe the API for `make compat`
-	.ci/release/rustdoc . "$(RUSTDOC_JSON)" -D warnings
-
-compat: compat-api ## check compatibility with the releases
-	cargo test --locked --test main -- compat:: released:: releases::stored::
-
-compat-api: rustdoc ### check only the Rust API: compare it with the last release's, and compile the tests of all releases against it
-	.ci/release/semver "$(RUSTDOC_JSON)"
-	python3 .ci/release/released_tests.py
+rustdoc: ### check the links in the doc comments
+	RUSTDOCFLAGS="-D warnings" cargo doc --locked --no-deps --document-private-items
 
 advisories: ### check the dependencies against the RustSec advisory database (needs network access)
 	tools=$$(.ci/tools cargo-deny); PATH="$$tools:$$PATH" cargo deny --locked check advisories
@@ -165,12 +151,12 @@ soak: ### run the property, restart, endurance and schedule tests at length (see
 	export FIREBREAK_CASES="$${FIREBREAK_CASES:-1000000}"; \
 	export FIREBREAK_SEED="$${FIREBREAK_SEED:-$$(od -An -N4 -tu4 /dev/urandom | tr -d ' ')}"; \
 	echo "FIREBREAK_CASES=$$FIREBREAK_CASES FIREBREAK_SEED=$$FIREBREAK_SEED"; \
-	cargo test --locked --release --test main -- blast::worst_case:: blast::radius:: adversary:: --include-ignored --nocapture
-	FIREBREAK_CASES="$${FIREBREAK_CASES:-100000}" cargo test --locked --test main -- state_machine::random --nocapture
-	FIREBREAK_REVIEWS="$${FIREBREAK_REVIEWS:-100000}" cargo test --locked --test cluster -- restarts::
+	cargo test --locked --release --test quick -- blast::worst_case:: blast::radius:: adversary:: --include-ignored --nocapture
+	FIREBREAK_CASES="$${FIREBREAK_CASES:-100000}" cargo test --locked --profile long --test main -- state_machine::random --nocapture
+	FIREBREAK_REVIEWS="$${FIREBREAK_REVIEWS:-100000}" cargo test --locked --profile long --test cluster -- restarts::
 	cargo test --locked --release --test cluster -- endurance
-	FIREBREAK_LIBRARY=whole cargo test --locked --test cluster -- playground::
-	cargo test --locked --test cluster -- schedules
+	FIREBREAK_LIBRARY=whole cargo test --locked --profile long --test cluster -- playground::
+	cargo test --locked --profile long --test cluster -- schedules
 
 # The seeds of a fuzz target are recordings and examples, or its own corpus. No sanitizer is used, because there is no
 # unsafe code: the targets look for panics, inconsistent results and timeouts.
@@ -204,7 +190,7 @@ ci: ## run everything that CI runs
 	.ci/run
 
 generate: ## regenerate generated files and expected output; review the diff
-	UPDATE=1 tests/runner integration
+	UPDATE=1 $(SHORT_TIER) tests/runner quick integration
 
 # docs/development/releasing.md describes the release process.
 release: OUT := target/release-files

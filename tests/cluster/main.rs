@@ -1,7 +1,7 @@
 //! End-to-end tests against a real control plane, with the guard (the validating webhook) in its
 //! admission chain.
 //!
-//! `make test-cluster` runs all tests. `cargo test --test cluster -- NAME` filters them by name, or
+//! `make test-long-cluster` runs all tests. `cargo test --test cluster -- NAME` filters them by name, or
 //! selects one of these commands:
 //!
 //! - `playground` leaves a cluster running for manual testing.
@@ -303,7 +303,7 @@ fn main() -> ExitCode {
     let binaries = if arguments.list || selected == 0 {
         Err("no tests to run".to_owned())
     } else if !is_requested(&arguments) {
-        Err("needs a control plane; run `make test-cluster`".to_owned())
+        Err("needs a control plane; run `make test-long-cluster`".to_owned())
     } else {
         Binaries::find()
     };

@@ -28,7 +28,7 @@ impl S3Server {
         drop(std::fs::remove_dir_all(&dir));
         std::fs::create_dir_all(dir.join("backups")).unwrap();
 
-        let mut process = Command::new(env!("CARGO"))
+        let mut process = Command::new("cargo")
             .args(["run", "--locked", "--quiet", "--package=firebreak-s3", "--"])
             .arg(&dir)
             .args([ID, SECRET])

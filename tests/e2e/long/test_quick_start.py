@@ -1,24 +1,98 @@
-"""The installation commands of the README, the installation guide and a release, exactly as the pages show them."""
+"""The commands of the quick start, the README, the installation guide and a release, exactly as the pages show them.
 
+There is no database operator here, so PostgreSQL under Patroni stands in for the quick start's database.
+`tests/conformance/test_quick_start_page.py` runs the whole page with CloudNativePG.
+"""
+
+import json
+import re
 import shutil
 
 import pytest
+import yaml
 
 from harness.firebreak import Firebreak
 from harness.node import Node
 from harness.postgres import Postgres
 from harness.reader import Command, Reader, commands
 from harness.results import Results
-from harness.runs import outcome
-from harness.system import until
-from test_quick_start import QUICK_START, images, protect_and_fail_over
+from harness.runs import outcome, target
+from harness.system import E2E, until
 
 pytestmark = pytest.mark.skipif(not shutil.which("skopeo"), reason="needs skopeo (apt-get install skopeo)")
 
+QUICK_START = "docs/quick-start.md"
+# Commands of the quick start that need CloudNativePG.
+NEEDS_OPERATOR = re.compile(r"cluster orders|psql")
 INSTALL = "docs/install.md"
 WEBHOOKS = "mutatingwebhookconfigurations,validatingwebhookconfigurations"
 # Commands of the README that need no cluster. `tests/integration/docs/readme.rs` checks them.
 OFFLINE = ("cargo run -- demo", "make test")
+
+
+def images(node: Node) -> set[str]:
+    return {pod["spec"]["containers"][0]["image"] for pod in node.get("pods", "--namespace=firebreak")["items"]}
+
+
+def protect_and_fail_over(node: Node, postgres: Postgres, reader: Reader) -> None:
+    """Follows the quick start from enforcing to the report, with the stand-in for its database."""
+    [risks] = reader.follow([Command("firebreak risks")]).values()
+    assert re.search(r"NodeLossTakesAllMembers.*\s+shop/pg", risks)
+
+    experiment = yaml.safe_load((E2E / "experiments/primary-fails-over.yaml").read_text())
+    experiment["metadata"]["name"] = "failover"
+    del experiment["spec"]["backup"]
+    (reader.clone / "failover.yaml").write_text(yaml.safe_dump(experiment))
+    primary = postgres.primary()
+    stand_ins = {
+        "orders-db-1": primary,
+        "orders-db-2": postgres.streaming()[0],
+        "docs/examples/quick-start/failover.yaml": "failover.yaml",
+        "namespace orders": "namespace shop",
+        "orders/failover": "shop/failover",
+    }
+    lines = [command.line for command in commands(QUICK_START, "Enforce the policies", "Run a failover")]
+    for shown, stand_in in stand_ins.items():
+        lines = [line.replace(shown, stand_in) for line in lines]
+    printed = reader.follow([Command(line) for line in lines if not NEEDS_OPERATOR.search(line)])
+
+    [denial] = (output for line, output in printed.items() if re.match("kubectl delete pod .*exits with 1", line))
+    assert "PrimaryAtRisk" in denial
+    [run] = node.get("experimentruns", "--namespace=shop")["items"]
+    assert (outcome(run["status"]), target(run["status"])) == ("Passed (Recovered)", primary)
+    assert postgres.primary() != primary
+    assert primary in (reader.clone / "failover.html").read_text()
+
+
+def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, results: Results) -> None:
+    # The page shows a cluster without a database.
+    printed = reader.follow([Command(command.line) for command in commands(QUICK_START, last="Install")])
+    assert printed["firebreak doctor"].count("not enforced, only watched") == 3
+    protect_and_fail_over(node, postgres, reader)
+    assert all(image.startswith(f"{reader.registry}/firebreak:") for image in images(node))
+    results.add("Quick start", "Passed (Recovered)", f"{len(reader.typed)} commands behaved as documented")
+
+    # The starter policies without an edition have fields that 0.2.0 lacks, and that can be removed one by one.
+    reader.follow([Command("firebreak init policy --context | kubectl apply -f -")])
+    node.kubectl("delete", "sanctionedexperiments,experimentruns", "--all", "--all-namespaces")
+    doctor = "firebreak doctor --rollback-to 0.2.0 --format json"
+    [report] = reader.follow([Command(f"{doctor} # exits with 1")]).values()
+    details = [sorted(finding["details"]) for finding in json.loads(report)["findings"]]
+    assert details == [
+        ["unknown field spec.drains", "unknown field spec.teams"],
+        [
+            "unknown field spec.deletions",
+            "unknown field spec.drains",
+            "unknown field spec.limits.database.primaryInRuns",
+            "unknown field spec.limits.database.writeStalls",
+        ],
+        ["unknown field spec.drains"],
+    ]
+    remove_new_fields = (
+        "firebreak init policy --context"
+        " | sed -E '/primaryInRuns|writeStalls|teams:|drains:/d; /deletions:/,/keepVolumes:/d' | kubectl apply -f -"
+    )
+    reader.follow([Command(remove_new_fields), Command(doctor)])
 
 
 def test_helm_uninstall_ends_a_run_and_keeps_policies(

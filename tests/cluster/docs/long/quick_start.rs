@@ -1,5 +1,5 @@
 //! Runs the commands of the health check and of the migration guide as written, with the quick
-//! start's workload. `tests/e2e/test_quick_start.py` runs the quick start itself.
+//! start's workload. `tests/e2e/long/test_quick_start.py` runs the quick start itself.
 
 use std::fs;
 
