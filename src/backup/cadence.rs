@@ -11,6 +11,7 @@ use jiff::tz::TimeZone;
 
 use crate::api::backup_defaults::ScheduleSpec;
 use crate::base::calendar::{Dialect, Schedule};
+use crate::base::stable_hash::stable_hash;
 
 /// The cron syntax that an operator accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -114,14 +115,7 @@ fn is_plain(field: &str) -> bool {
 pub(super) fn jitter_offset(namespace: &str, name: &str, jitter: u32) -> u32 {
     let bytes = namespace.bytes().chain([b'/']).chain(name.bytes());
     let steps = u64::from(jitter.min(59)) + 1;
-    u32::try_from(hash(bytes) % steps).unwrap_or(0)
-}
-
-/// Computes a stable hash (64-bit FNV-1a).
-pub(crate) fn hash(bytes: impl Iterator<Item = u8>) -> u64 {
-    const BASIS: u64 = 0xcbf2_9ce4_8422_2325;
-    const PRIME: u64 = 0x0000_0100_0000_01b3;
-    bytes.fold(BASIS, |hash, byte| (hash ^ u64::from(byte)).wrapping_mul(PRIME))
+    u32::try_from(stable_hash(bytes) % steps).unwrap_or(0)
 }
 
 /// Returns the longest time that `keep` consecutive backups can cover. Retaining backups up to this
@@ -228,5 +222,11 @@ mod tests {
         let age = |keep| retention_age(&schedule("0 0 29 2 *", keep)).unwrap();
         assert_eq!(age(1).as_secs(), 1461 * 86_400);
         assert!(age(20) > age(17));
+    }
+
+    #[test]
+    fn jitter_of_stored_schedules_never_changes() {
+        assert_eq!(jitter_offset("shop", "orders", 30), 6);
+        assert_eq!(jitter_offset("payments", "ledger", 90), 2);
     }
 }

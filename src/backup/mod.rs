@@ -22,7 +22,6 @@ pub(crate) mod stamp;
 mod skip;
 mod schema;
 
-pub(crate) use cadence::hash as stable_hash;
 pub(crate) use context::PREREQUISITES_MET;
 pub use context::{ClusterLookup, InjectionContext, STORAGE_REACHABLE, SecretState};
 pub(crate) use defaults::opts_out;

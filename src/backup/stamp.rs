@@ -8,7 +8,6 @@
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::cadence::hash;
 use super::defaults::opts_out;
 use super::dialect::Dialect;
 use super::injection::{BackupSkip, BackupSkipReason, Injection};
@@ -17,6 +16,7 @@ use super::ownership;
 use super::record::{ANNOTATION, Record};
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
+use crate::base::stable_hash::stable_hash;
 
 /// Stamp of a database that has no UID, in a dry run or a preview of a manifest.
 pub(super) const PLACEHOLDER: &str = "YYYYMMDD-xxxxxxxx";
@@ -29,7 +29,7 @@ pub(crate) fn of(database: &Object) -> String {
     let created = database.at(&["metadata", "creationTimestamp"]);
     let created: Option<Timestamp> = created.and_then(|it| it.as_str()?.parse().ok());
     let created = created.unwrap_or_default().strftime("%Y%m%d");
-    format!("{created}-{:08x}", hash(uid.bytes()) & 0xffff_ffff)
+    format!("{created}-{:08x}", stable_hash(uid.bytes()) & 0xffff_ffff)
 }
 
 /// Gives the object of a CREATE request a provisional UID and creation time, which are never stored.

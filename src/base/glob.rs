@@ -1,5 +1,12 @@
 //! The one matcher of glob patterns.
 
+use glob::{MatchOptions, Pattern};
+use wildmatch::WildMatchPattern;
+
+/// A pattern in which only `*` is special. `wildmatch` needs a character for its `?`, and gets a
+/// noncharacter.
+type StarPattern = WildMatchPattern<'*', { char::MAX }>;
+
 /// What is special in a pattern, besides `*`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Syntax {
@@ -7,62 +14,24 @@ pub(crate) enum Syntax {
     Star,
     /// `?`, and classes such as `[a-c1]`.
     Shell,
-    /// The same, but nothing except a `/` matches a `/`.
+    /// Like `Shell`, but nothing except a `/` matches a `/`.
     Path,
 }
 
 impl Syntax {
-    /// Whether the whole text matches. It takes at most the product of the two lengths in steps.
-    pub(crate) fn matches(self, mut pattern: &str, mut text: &str) -> bool {
-        if self == Self::Path {
-            let mut segments = pattern.split('/').zip(text.split('/'));
-            return pattern.matches('/').count() == text.matches('/').count()
-                && segments.all(|(pattern, segment)| Self::Shell.matches(pattern, segment));
+    /// Whether the whole text matches. An invalid pattern matches nothing.
+    pub(crate) fn matches(self, pattern: &str, text: &str) -> bool {
+        let star_pattern = StarPattern::new(pattern);
+        if self == Self::Star {
+            return star_pattern.matches(text);
         }
-        // What follows the last `*`, and the text that it has not taken.
-        let mut last_star = None;
-        loop {
-            if let Some(rest) = pattern.strip_prefix('*') {
-                if rest.is_empty() {
-                    return true;
-                }
-                pattern = rest;
-                last_star = Some((rest, text.chars()));
-                continue;
-            }
-            let mut letters = text.chars();
-            let Some(letter) = letters.next() else {
-                return pattern.is_empty();
-            };
-            if let Some(rest) = self.after(pattern, letter) {
-                pattern = rest;
-                text = letters.as_str();
-            } else if let Some((rest, untaken)) = &mut last_star {
-                untaken.next();
-                pattern = rest;
-                text = untaken.as_str();
-            } else {
-                return false;
-            }
-        }
-    }
 
-    /// Returns the rest of a pattern whose first element accepts a letter.
-    fn after(self, pattern: &str, letter: char) -> Option<&str> {
-        let mut symbols = pattern.chars();
-        let symbol = symbols.next()?;
-        let accepts = match symbol {
-            '?' if self != Self::Star => true,
-            '[' if self != Self::Star => {
-                let class: Vec<char> =
-                    symbols.by_ref().take_while(|symbol| *symbol != ']').collect();
-                let is_in_range = |range: &[char]| matches!(*range, [first, '-', last] if (first..=last).contains(&letter));
-                class.windows(3).any(is_in_range)
-                    || class.contains(&letter) && (letter != '-' || class.len() < 3)
-            }
-            _ => symbol == letter,
-        };
-        accepts.then_some(symbols.as_str())
+        // Here `**` means the same as `*`. `wildmatch` has merged such stars, which
+        // `glob` would take for any number of directories.
+        let options =
+            MatchOptions { require_literal_separator: self == Self::Path, ..MatchOptions::new() };
+        Pattern::new(&star_pattern.pattern())
+            .is_ok_and(|pattern| pattern.matches_with(text, options))
     }
 }
 

@@ -6,6 +6,8 @@ pub mod selector_text;
 pub(crate) mod glob;
 pub mod request;
 pub(crate) mod shell;
+pub(crate) mod stable_hash;
+pub(crate) mod backoff;
 pub(crate) mod gitops;
 pub(crate) mod identity;
 pub mod calendar;

@@ -52,22 +52,6 @@ const HTTP_SERVERS: &[&str] = &[
 ];
 /// The only module that may use the TLS crates.
 const TLS_USERS: &[&str] = &["src/cluster/tls/"];
-/// HTTP clients other than the Kubernetes client: for the webhook itself, for buckets and for
-/// probes.
-const HTTP_CLIENTS: &[&str] = &[
-    "src/cli/commands/demo/client.rs",
-    "src/server/controller/backup/bucket.rs",
-    "src/cluster/tls/http_client.rs",
-];
-/// Paths that may use `http_body_util`. They cover `HTTP_CLIENTS`, the Kubernetes client and the
-/// webhook.
-const HTTP_USERS: &[&str] = &[
-    "src/cli/commands/demo/client.rs",
-    "src/cluster/k8s/",
-    "src/cluster/tls/",
-    "src/server/webhook/",
-    "src/server/controller/",
-];
 
 /// For each dependency, the paths that may use it.
 const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
@@ -91,6 +75,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("arc_swap", &["src/cluster/k8s/", "src/cluster/tls/"]),
     ("arcstr", &["src/model/inventory/cache/intern.rs"]),
     ("axum", HTTP_SERVERS),
+    ("backon", &["src/base/backoff.rs"]),
     (
         "base64",
         &[
@@ -106,17 +91,16 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         ],
     ),
     ("brush_parser", &["src/chaos/shell/syntax.rs"]),
-    ("bytes", HTTP_CLIENTS),
     ("cel", &["src/cel/parse.rs"]),
     ("clap", &["src/cli/"]),
     ("clap_complete", &["src/cli/commands/completions.rs"]),
     ("clap_mangen", &["src/cli/commands/man.rs"]),
     ("croner", &["src/base/calendar/tick.rs"]),
+    ("encoding_rs", &["src/cli/inputs/files.rs"]),
     (
         "fastrand",
         &[
             "src/cli/commands/undelete/tests.rs",
-            "src/cli/inputs/repository/scratch.rs",
             "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
@@ -140,7 +124,16 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cli/commands/doctor/rollback.rs",
         ],
     ),
-    ("form_urlencoded", &["src/cluster/k8s/oidc.rs", "src/cli/commands/ui/params.rs"]),
+    ("fnv", &["src/base/stable_hash.rs"]),
+    (
+        "form_urlencoded",
+        &[
+            "src/cluster/k8s/oidc.rs",
+            "src/server/probes/promql.rs",
+            "src/cli/commands/ui/params.rs",
+        ],
+    ),
+    ("glob", &["src/base/glob.rs"]),
     ("granit_parser", &["src/base/yaml/"]),
     (
         "http",
@@ -150,23 +143,13 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cluster/config/",
             "src/cluster/k8s/",
             "src/cluster/tls/",
-            "src/cluster/telemetry/",
             "src/server/probes/",
             "src/server/webhook/",
             "src/server/controller/",
         ],
     ),
-    ("http_body_util", HTTP_USERS),
-    ("hyper_rustls", HTTP_CLIENTS),
-    (
-        "hyper_util",
-        &[
-            "src/cli/commands/demo/client.rs",
-            "src/server/controller/backup/bucket.rs",
-            "src/server/connections/",
-            "src/cluster/tls/http_client.rs",
-        ],
-    ),
+    ("http_body_util", &["src/cluster/k8s/", "src/server/webhook/"]),
+    ("hyper_util", &["src/server/connections/"]),
     ("ignore", &["src/cli/inputs/repository/"]),
     (
         "include_dir",
@@ -217,8 +200,12 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("mimalloc", &["src/main.rs"]),
     ("minijinja", &["src/cli/report/templates.rs"]),
     ("mysql_async", &["src/server/probes/mysql.rs"]),
+    ("opentelemetry", &["src/cluster/telemetry/traces/"]),
+    ("opentelemetry_otlp", &["src/cluster/telemetry/traces/"]),
+    ("opentelemetry_sdk", &["src/cluster/telemetry/traces/"]),
     ("pem", &["src/cluster/k8s/kubeconfig.rs"]),
-    ("prometheus", &["src/cluster/telemetry/metrics/"]),
+    ("percent_encoding", &["src/cli/report/formats/sarif.rs", "src/cluster/k8s/watch/requests.rs"]),
+    ("prometheus_client", &["src/cluster/telemetry/metrics/"]),
     ("rcgen", TLS_USERS),
     ("pulldown_cmark", &["src/cli/commands/test/markdown.rs", "src/cli/commands/explain/text.rs"]),
     (
@@ -229,6 +216,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/base/glob.rs",
         ],
     ),
+    ("reqwest", &["src/cluster/tls/http_client.rs"]),
     (
         "ring",
         &[
@@ -245,18 +233,22 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ("serde_saphyr", &["src/cli/terminal/", "src/cli/commands/"]),
     ("serde_json", &["src/"]),
     ("serde_path_to_error", &["src/cli/commands/test/yaml.rs", "src/guard/policy/read.rs"]),
+    ("shlex", &["src/base/shell.rs"]),
     ("similar", &["src/cli/report/backup_defaults.rs"]),
     ("siphasher", &["src/base/pseudonymize/digest.rs"]),
     ("stacker", &["src/cel/stack.rs"]),
     (
         "strsim",
         &[
+            "src/base/calendar/zone.rs",
             "src/cel/error.rs",
             "src/cli/inputs/",
             "src/cluster/config/",
             "src/guard/policy/spelling.rs",
         ],
     ),
+    ("tabwriter", &["src/cli/terminal/columns.rs"]),
+    ("tempfile", &["src/cli/commands/demo/mod.rs", "src/cli/inputs/repository/scratch.rs"]),
     ("thiserror", &["src/"]),
     (
         "tokio",
@@ -291,11 +283,9 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/server/process/",
         ],
     ),
-    (
-        "tracing_subscriber",
-        &["src/cluster/telemetry/log_target.rs", "src/cluster/telemetry/logging.rs"],
-    ),
+    ("tracing_subscriber", &["src/cluster/telemetry/logging.rs"]),
     ("webpki_roots", TLS_USERS),
+    ("wildmatch", &["src/base/glob.rs"]),
     ("x509_parser", TLS_USERS),
 ];
 

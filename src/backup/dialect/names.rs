@@ -1,7 +1,7 @@
 //! Names of companion objects, and of the CronJobs that operators create for injected schedules.
 
-use crate::backup::cadence::hash;
 use crate::backup::injection::{BackupSkip, BackupSkipReason};
+use crate::base::stable_hash::stable_hash;
 
 /// Maximum length of a companion's name. The operator appends a 15-character timestamp and uses the
 /// result as a label value, which is limited to 63.
@@ -24,7 +24,7 @@ pub(super) fn companion_name(database: &str, schedule: &str) -> String {
         MAX_COMPANION_NAME_LEN.saturating_sub(HASH_LEN + SEPARATOR.len() + schedule.len());
     let prefix: String = database.chars().take(max_prefix_len).collect();
     let prefix = prefix.trim_end_matches(['-', '.']);
-    let name_hash = hash(database.bytes()) & 0xffff_ffff;
+    let name_hash = stable_hash(database.bytes()) & 0xffff_ffff;
     format!("{prefix}-{name_hash:08x}{SEPARATOR}{schedule}")
 }
 
@@ -76,5 +76,11 @@ mod tests {
         // The older, untruncated form.
         assert!(is_companion_name(&format!("{long}-fb-daily"), long));
         assert!(!is_companion_name("db1-daily", "db1"));
+    }
+
+    #[test]
+    fn hash_in_stored_names_never_changes() {
+        let name = companion_name(&"orders".repeat(10), "daily");
+        assert!(name.contains("-799424d5"), "{name}");
     }
 }

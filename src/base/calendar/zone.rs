@@ -4,6 +4,7 @@
 use std::sync::LazyLock;
 
 use jiff::tz::{TimeZone, TimeZoneDatabase};
+use strsim::levenshtein;
 use thiserror::Error;
 
 /// The bundled database, which caches every zone it has parsed.
@@ -48,28 +49,7 @@ fn closest_name(name: &str) -> String {
 
 fn name_distance(name: &str, candidate: &str) -> usize {
     let city = candidate.rsplit('/').next().unwrap_or(candidate);
-    edit_distance(name, candidate).min(edit_distance(name, city).saturating_add(1))
-}
-
-/// Returns the Levenshtein distance between two strings.
-fn edit_distance(left: &str, right: &str) -> usize {
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (index, letter) in left.bytes().enumerate() {
-        let mut diagonal = index;
-        let mut cost = index + 1;
-        for (cell, other) in
-            row.iter_mut().zip(std::iter::once(letter).chain(right.bytes())).skip(1)
-        {
-            let substitution = diagonal + usize::from(letter != other);
-            diagonal = *cell;
-            cost = substitution.min(diagonal + 1).min(cost + 1);
-            *cell = cost;
-        }
-        if let Some(first) = row.first_mut() {
-            *first = index + 1;
-        }
-    }
-    row.last().copied().unwrap_or(0)
+    levenshtein(name, candidate).min(levenshtein(name, city).saturating_add(1))
 }
 
 #[cfg(test)]
@@ -107,19 +87,6 @@ mod tests {
             let error = zone(name).expect_err(name);
             assert_eq!(error.hint, hint);
             assert!(error.to_string().contains(&format!("{name:?}")));
-        }
-    }
-
-    #[test]
-    fn edit_distance_counts_single_character_edits() {
-        for (left, right, count) in [
-            ("", "", 0),
-            ("", "abc", 3),
-            ("abc", "", 3),
-            ("abc", "adc", 1),
-            ("kitten", "sitting", 3),
-        ] {
-            assert_eq!(edit_distance(left, right), count, "{left} {right}");
         }
     }
 }

@@ -28,14 +28,14 @@ pub(super) fn compose(
     first_line: usize,
     repair_budget: usize,
 ) -> Result<Vec<ParsedDocument>, SyntaxError> {
-    // The parser reads a byte order mark as content in some places and skips it in others.
-    let outcome = (!text.contains('\u{feff}')).then(|| Composer::new(first_line, false).run(text));
-    if let Some(Ok(documents)) = outcome {
-        return Ok(documents);
-    }
+    let error = match Composer::new(first_line, false).run(text) {
+        Ok(documents) => return Ok(documents),
+        Err(error) => error,
+    };
+
     match repair::repair(text, repair_budget) {
         Some(repaired) => Composer::new(first_line, true).run(&repaired),
-        None => outcome.unwrap_or_else(|| Composer::new(first_line, false).run(text)),
+        None => Err(error),
     }
 }
 

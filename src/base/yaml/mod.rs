@@ -1,12 +1,11 @@
 //! Parses YAML and JSON as kubectl does, and records the source position of every field.
 //!
-//! Where the two could differ, this module reads more than kubectl, never less. Content after
+//! Where the two could differ, this module reads more than kubectl or rejects the document. Content after
 //! `--- ` on the same line or after `...` is also a document, and [`read`] rejects a duplicate
 //! key instead of using the last value.
 
 mod compose;
 mod json;
-mod line_breaks;
 mod node;
 mod position;
 mod repair;
@@ -182,8 +181,8 @@ fn read_chunk(
         return Err(chunk.start().error(message));
     }
     let yaml = || {
-        let text = chunk.printable_text()?;
-        compose::compose(&text, chunk.first_line, repair_budget)
+        chunk.check_characters()?;
+        compose::compose(chunk.text, chunk.first_line, repair_budget)
     };
     if !chunk.text.trim_start().starts_with(['{', '[']) {
         return yaml();

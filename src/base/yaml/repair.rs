@@ -6,19 +6,18 @@ use granit_parser::{ErrorKind, Event, ScalarStyle, ScanError, StructureStyle};
 use super::MAX_DOCUMENT_BYTES;
 use super::compose::parser;
 
-/// Stand-ins for characters that the parser rejects in some places. They are Unicode noncharacters,
-/// which are reserved for internal use.
+/// Stand-in for a dash that the parser rejects. It is a Unicode noncharacter, which is reserved for
+/// internal use.
 const DASH: char = '\u{fdd0}';
-const BYTE_ORDER_MARK: char = '\u{fdd1}';
 
 /// Returns the repaired text, or `None` if no repair applies. The result may still be invalid.
 ///
 /// Each repair needs a new pass up to the next error. Passes stop after `budget` bytes in total.
 pub(super) fn repair(text: &str, budget: usize) -> Option<String> {
-    if text.contains([DASH, BYTE_ORDER_MARK]) {
+    if text.contains(DASH) {
         return None;
     }
-    let mut repaired = text.replace('\u{feff}', &BYTE_ORDER_MARK.to_string());
+    let mut repaired = text.to_owned();
     let mut reparsed = 0;
     while reparsed < budget
         && let Some(failure) = first_error(&repaired)
@@ -32,7 +31,7 @@ pub(super) fn repair(text: &str, budget: usize) -> Option<String> {
 
 /// Replaces the stand-ins in a scalar of repaired text.
 pub(super) fn restore(scalar: &str) -> String {
-    scalar.replace(DASH, "-").replace(BYTE_ORDER_MARK, "\u{feff}")
+    scalar.replace(DASH, "-")
 }
 
 /// A syntax error and the state of the parser before it.

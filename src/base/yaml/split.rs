@@ -1,10 +1,10 @@
 //! Splits input into documents before parsing, so that an error in one does not affect the others.
 
-use std::borrow::Cow;
-
 use super::SyntaxError;
-use super::line_breaks::{self, UNICODE_BREAKS};
 use super::position::Position;
+
+/// Line breaks for kubectl, and plain text for the parser.
+const UNICODE_BREAKS: [char; 3] = ['\u{85}', '\u{2028}', '\u{2029}'];
 
 /// Source text of one document, or occasionally of several.
 pub(super) struct Chunk<'t> {
@@ -135,26 +135,24 @@ impl Chunk<'_> {
         }
     }
 
-    /// Returns the text to parse. Rejects characters that YAML forbids, and line breaks at which
-    /// kubectl and the parser would read different manifests.
-    pub(super) fn printable_text(&self) -> Result<Cow<'_, str>, SyntaxError> {
+    /// Rejects the characters that YAML forbids, and those at which kubectl and the parser could read
+    /// different manifests: Unicode line breaks, and a byte order mark inside a document.
+    pub(super) fn check_characters(&self) -> Result<(), SyntaxError> {
+        // Most documents are ASCII. Without an early exit, this loop is vectorized.
         let is_printable_ascii = |byte: u8| matches!(byte, b' '..=b'~' | b'\t' | b'\n' | b'\r');
-        if self.text.bytes().fold(true, |all, it| all & is_printable_ascii(it)) {
-            return Ok(Cow::Borrowed(self.text));
+        if self.text.bytes().fold(true, |all, byte| all & is_printable_ascii(byte)) {
+            return Ok(());
         }
-        let is_forbidden = |&(at, char): &(usize, char)| match char {
-            // At the start of a line, it usually comes from concatenating files.
-            '\u{feff}' => self.text.split_at(at).0.ends_with(['\n', '\r']),
-            _ => char.is_control() && !matches!(char, '\t' | '\n' | '\r' | '\u{85}'),
+
+        let is_forbidden = |char: char| match char {
+            '\t' | '\n' | '\r' => false,
+            '\u{feff}' => true,
+            _ => char.is_control() || UNICODE_BREAKS.contains(&char),
         };
-        if let Some((at, _)) = self.text.char_indices().find(is_forbidden) {
-            return Err(self.character_error(at));
+        match self.text.find(is_forbidden) {
+            Some(at) => Err(self.character_error(at)),
+            None => Ok(()),
         }
-        if !self.text.contains(UNICODE_BREAKS) {
-            return Ok(Cow::Borrowed(self.text));
-        }
-        let folded = line_breaks::fold(self.text).map_err(|at| self.character_error(at))?;
-        Ok(Cow::Owned(folded))
     }
 
     /// Returns the error for the character at byte offset `at`.

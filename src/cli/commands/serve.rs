@@ -9,6 +9,7 @@ use anyhow::Context as _;
 use clap::{Arg, ArgMatches, Args, Command, FromArgMatches};
 use jiff::Timestamp;
 
+use crate::cli::inputs::files::read_file;
 use crate::cli::terminal::Outcome;
 use crate::cluster::config;
 use crate::cluster::config::{Config, ConfigSources, SETTINGS};
@@ -92,7 +93,8 @@ impl ServeArgs {
             None => None,
             Some(path) => {
                 let name = path.display().to_string();
-                let text = std::fs::read_to_string(path).with_context(|| name.clone())?;
+                let text =
+                    read_file(path).map_err(anyhow::Error::msg).with_context(|| name.clone())?;
                 Some((name, text))
             }
         };

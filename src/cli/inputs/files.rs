@@ -109,11 +109,52 @@ pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     extension.is_some_and(|extension| extensions.contains(&extension))
 }
 
-/// Reads a file as text, like [`read_stream`].
+/// Reads a file as text. It is UTF-8, unless a byte order mark says UTF-16.
 ///
 /// # Errors
-/// Fails if the file cannot be read or is too large.
+/// Fails if the file cannot be read, is too large, or is not valid text.
 pub fn read_file(path: &Path) -> Result<String, String> {
+    decode_file(path)?.into_valid()
+}
+
+/// Reads a file for a search, with U+FFFD in place of invalid bytes.
+///
+/// This is for callers that pass over a file that they cannot read. With [`read_file`], one wrong
+/// byte in a comment would hide a policy or a deployer from them.
+pub(crate) fn skim_file(path: &Path) -> Result<String, String> {
+    decode_file(path).map(|decoded| decoded.text)
+}
+
+/// The text of a file or a stream.
+pub(crate) struct Decoded {
+    /// The text, with U+FFFD in place of invalid bytes.
+    pub(crate) text: String,
+    /// The message that rejects the input, if it has invalid bytes.
+    pub(crate) error: Option<String>,
+}
+
+impl Decoded {
+    /// Returns the text, unless the input had invalid bytes.
+    pub(crate) fn into_valid(self) -> Result<String, String> {
+        self.error.map_or(Ok(self.text), Err)
+    }
+}
+
+/// Turns the bytes of a user's file into text. They are UTF-8, unless a byte order mark says
+/// UTF-16. The mark is not part of the text.
+pub(crate) fn decode(bytes: &[u8]) -> Decoded {
+    let (text, encoding, has_invalid_bytes) = encoding_rs::UTF_8.decode(bytes);
+
+    let error = has_invalid_bytes.then(|| {
+        let valid_start = text.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default();
+        let line = valid_start.matches('\n').count() + 1;
+        format!("line {line} is not valid {}; save the file as UTF-8", encoding.name())
+    });
+    Decoded { text: text.into_owned(), error }
+}
+
+/// Reads and decodes a file.
+pub(super) fn decode_file(path: &Path) -> Result<Decoded, String> {
     let file = fs::File::open(path).map_err(|error| error.to_string())?;
     let size = file.metadata().ok().filter(fs::Metadata::is_file).map_or(0, |it| it.len());
     if size > MAX_FILE_BYTES {
@@ -121,36 +162,23 @@ pub fn read_file(path: &Path) -> Result<String, String> {
     }
     // Stopping at a known size saves the read that finds the end, which counts for thousands of small files.
     let known_end = if size == 0 { u64::MAX } else { size };
-    read_bounded(file.take(known_end), usize::try_from(size).unwrap_or_default())
+    decode_bounded(file.take(known_end), usize::try_from(size).unwrap_or_default())
 }
 
-/// Reads a stream as text. As in kubectl, a byte order mark selects UTF-16, and invalid UTF-8
-/// becomes U+FFFD.
-///
-/// # Errors
-/// Fails if the stream cannot be read or is too large.
-pub fn read_stream(stream: impl Read) -> Result<String, String> {
-    read_bounded(stream, 0)
+/// Reads and decodes a stream.
+pub(super) fn decode_stream(stream: impl Read) -> Result<Decoded, String> {
+    decode_bounded(stream, 0)
 }
 
-fn read_bounded(stream: impl Read, expected_size: usize) -> Result<String, String> {
+fn decode_bounded(stream: impl Read, expected_size: usize) -> Result<Decoded, String> {
     let mut bytes = Vec::with_capacity(expected_size + 1);
     let mut bounded = stream.take(MAX_FILE_BYTES + 1);
-    let result = bounded.read_to_end(&mut bytes);
-    result.map_err(|error| error.to_string())?;
+    bounded.read_to_end(&mut bytes).map_err(|error| error.to_string())?;
     if bounded.limit() == 0 {
         return Err(too_large());
     }
-    let utf16 = |body: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = body.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    Ok(match bytes.as_slice() {
-        [0xff, 0xfe, body @ ..] => utf16(body, u16::from_le_bytes),
-        [0xfe, 0xff, body @ ..] => utf16(body, u16::from_be_bytes),
-        _ => String::from_utf8(bytes)
-            .unwrap_or_else(|error| String::from_utf8_lossy(error.as_bytes()).into_owned()),
-    })
+
+    Ok(decode(&bytes))
 }
 
 fn too_large() -> String {

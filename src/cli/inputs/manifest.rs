@@ -152,7 +152,7 @@ impl<'a> ManifestReader<'a> {
         for input in inputs {
             let path = Path::new(input);
             if input == "-" {
-                let text = files::read_stream(&mut *stdin);
+                let text = files::decode_stream(&mut *stdin).and_then(files::Decoded::into_valid);
                 self.parser(input, &mut output).with_warnings().read_named(text.as_deref());
             } else if path.is_dir() {
                 self.directory(path, &mut output);

@@ -257,10 +257,19 @@ impl Project {
         project
     }
 
-    pub(super) fn read(file: &Path, is_wanted: fn(&str) -> bool) -> anyhow::Result<Self> {
+    pub(super) fn read(file: &Path) -> anyhow::Result<Self> {
+        let text = read_file(file).map_err(|error| anyhow!("{}: {error}", file.display()))?;
+        Self::parse(file, &text, |_| true)
+    }
+
+    /// Parses the wanted keys in the text of a project file.
+    pub(super) fn parse(
+        file: &Path,
+        text: &str,
+        is_wanted: fn(&str) -> bool,
+    ) -> anyhow::Result<Self> {
         let name = file.display();
-        let text = read_file(file).map_err(|error| anyhow!("{name}: {error}"))?;
-        let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
+        let documents = yaml::read(text, yaml::MAX_DOCUMENT_BYTES).into_iter();
         let documents: Result<Vec<Document>, _> = documents.collect();
         let documents = documents.map_err(|error| anyhow!("{name}:{error}"))?;
         let mut project = Self::whole(file.parent().unwrap_or(Path::new(".")));

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use super::files::read_file;
+use super::files::skim_file;
 use super::project::{Project, nearest_key};
 use super::repository::revision::Checkout;
 use super::repository::walk::normalize;
@@ -36,22 +36,23 @@ impl ProjectArgs {
     /// # Errors
     /// Fails if the project file is invalid, listing every problem.
     pub(crate) fn load(&self) -> anyhow::Result<Project> {
-        self.load_with(|file| Project::read(file, |_| true))
+        self.load_with(Project::read)
     }
 
     /// Reads only the contexts, so that a mistake in another key does not block an emergency stop.
     pub(super) fn load_contexts(&self) -> anyhow::Result<Project> {
-        let mentions_contexts = |text: &str| text.to_lowercase().contains("context");
-        let project = self.load_with(|file| match read_file(file) {
-            Ok(text)
-                if !mentions_contexts(&text)
-                    && yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).iter().any(Result::is_err) =>
+        let project = self.load_with(|file| {
+            let text =
+                skim_file(file).map_err(|error| anyhow::anyhow!("{}: {error}", file.display()))?;
+
+            let mentions_contexts = text.to_lowercase().contains("context");
+            if !mentions_contexts
+                && yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).iter().any(Result::is_err)
             {
-                Ok(Project::default())
+                return Ok(Project::default());
             }
-            Ok(_) | Err(_) => {
-                Project::read(file, |key| nearest_key(&key.to_lowercase()) == Some("contexts"))
-            }
+
+            Project::parse(file, &text, |key| nearest_key(&key.to_lowercase()) == Some("contexts"))
         });
         project.context(
             "failed to read the project's contexts; specify --context, --contexts or --no-project",
@@ -70,7 +71,7 @@ impl ProjectArgs {
             None if self.no_project => return None,
             None => discover(&exists)?,
         };
-        Some(Project::of_revision(&file, &read_file(&place(&file)).ok()?))
+        Some(Project::of_revision(&file, &skim_file(&place(&file)).ok()?))
     }
 
     fn load_with(

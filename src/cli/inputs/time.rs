@@ -10,7 +10,7 @@ use jiff::Timestamp;
 
 use super::InputArgs;
 use super::cluster::ClusterArgs;
-use super::files::find_manifests;
+use super::files::{decode_stream, find_manifests};
 use super::lookup::elapsed;
 use crate::base::calendar::format_age;
 use crate::cli::terminal::sanitize::print_diagnostic;
@@ -24,9 +24,14 @@ const MAX_SNAPSHOT_AGE: Duration = Duration::from_hours(24);
 
 /// Returns the time in the first line of a file. A pipe has none, because it can be read only once.
 pub(crate) fn recorded_at(file: &Path) -> Option<Timestamp> {
-    let mut start = Vec::new();
-    file.is_file().then(|| File::open(file).ok())??.take(80).read_to_end(&mut start).ok()?;
-    let start = String::from_utf8_lossy(&start);
+    // Enough for the header and the time in UTF-16.
+    const START_BYTES: u64 = 160;
+
+    if !file.is_file() {
+        return None;
+    }
+
+    let start = decode_stream(File::open(file).ok()?.take(START_BYTES)).ok()?.text;
     start.strip_prefix(SNAPSHOT_HEADER)?.split(' ').next()?.parse().ok()
 }
 

@@ -1,6 +1,9 @@
 //! Aligned columns of text.
 
+use std::io::Write as _;
 use std::sync::atomic::{AtomicBool, Ordering};
+
+use tabwriter::TabWriter;
 
 use crate::base::object::escape_to_one_line;
 
@@ -23,15 +26,17 @@ pub(crate) fn table<const N: usize>(rows: &[[String; N]]) -> String {
 
 /// Formats rows as lines, with each column as wide as its widest cell.
 pub(crate) fn columns<const N: usize>(rows: &[[String; N]]) -> String {
-    let rows: Vec<_> =
-        rows.iter().map(|row| row.each_ref().map(|it| escape_to_one_line(it))).collect();
-    let width = |column: usize| rows.iter().map(|row| row[column].chars().count()).max();
-    let widths: [usize; N] = std::array::from_fn(|column| width(column).unwrap_or_default());
-    let line = |row: &[String; N]| {
-        let cells = row.iter().zip(widths).map(|(cell, width)| format!("{cell:<width$}"));
-        format!("{}\n", cells.collect::<Vec<_>>().join("  ").trim_end())
-    };
-    rows.iter().map(line).collect()
+    let mut writer = TabWriter::new(Vec::new()).minwidth(0).padding(2);
+    for row in rows {
+        // Escaping also removes the tabs and line breaks at which the writer would end a cell.
+        let cells = row.each_ref().map(|cell| escape_to_one_line(cell));
+        // Writing to a `Vec` cannot fail.
+        let _ = writeln!(writer, "{}", cells.join("\t"));
+    }
+    let aligned = writer.into_inner().unwrap_or_default();
+
+    // A row whose last cells are empty ends in padding.
+    String::from_utf8_lossy(&aligned).lines().flat_map(|line| [line.trim_end(), "\n"]).collect()
 }
 
 /// Formats a name as `NAMESPACE/NAME`, or as `NAME` if there is no namespace.
@@ -52,5 +57,18 @@ pub(crate) fn short_list<N: AsRef<str>>(names: impl IntoIterator<Item = N>) -> S
     match names.split_at(names.len().min(MAX_NAMED)) {
         (named, []) => named.join(", "),
         (named, others) => format!("{} and {} more", named.join(", "), others.len()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn columns_are_as_wide_as_their_widest_cell_on_the_screen() {
+        let rows = [["a", "名前", "x"], ["", "b\tc", ""], ["b", "é", "y"]]
+            .map(|row| row.map(str::to_owned));
+        assert_eq!(columns(&rows), "a  名前     x\n   b\\u{9}c\nb  é        y\n");
+        assert_eq!(columns::<2>(&[]), "");
     }
 }

@@ -10,7 +10,6 @@ use tracing_subscriber::fmt;
 use tracing_subscriber::layer::SubscriberExt as _;
 use tracing_subscriber::util::SubscriberInitExt as _;
 
-use super::log_target::ReleasedTargets;
 use crate::backup::Injection;
 use crate::base::request::Request;
 use crate::cluster::config::{LogConfig, LogFormat, LogLevel};
@@ -28,20 +27,14 @@ pub fn init(log: LogConfig) -> anyhow::Result<()> {
         Targets::new().with_target("firebreak", level).with_default(level.min(LevelFilter::WARN));
     let layer = fmt::layer().with_writer(std::io::stderr).with_ansi(false);
     let registry = tracing_subscriber::registry().with(targets);
-    let format = log.format;
-    match format {
+    match log.format {
         LogFormat::Json => {
             let layer = layer.json().flatten_event(true).with_current_span(false);
-            registry
-                .with(layer.map_event_format(|inner| ReleasedTargets { inner, format }))
-                .try_init()?;
+            registry.with(layer).try_init()?;
         }
-        LogFormat::Text => {
-            registry
-                .with(layer.map_event_format(|inner| ReleasedTargets { inner, format }))
-                .try_init()?;
-        }
+        LogFormat::Text => registry.with(layer).try_init()?,
     }
+
     panic::set_hook(Box::new(|info| {
         // The panic message is omitted because it could quote an object.
         let location = info.location().map(ToString::to_string);

@@ -2,7 +2,6 @@
 
 #![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
-mod log_target;
 pub mod logging;
 pub mod metrics;
 pub mod traces;

@@ -19,6 +19,7 @@ use rustls::pki_types::pem::PemObject as _;
 use serde_json::{Value, json};
 
 use super::cert_info::CertInfo;
+use crate::base::backoff::exponential_delay;
 
 /// Reads and patches the webhook configurations that call firebreak.
 pub struct CaBundleInjector {
@@ -231,7 +232,7 @@ impl WriteBackoff {
         }
         let recent = previous.filter(|previous| previous.next_write >= now - MAX_BACKOFF);
         let writes = recent.map_or(0, |it| it.writes);
-        let delay = INITIAL_BACKOFF.saturating_mul(1 << writes.min(10)).min(MAX_BACKOFF);
+        let delay = exponential_delay(INITIAL_BACKOFF, MAX_BACKOFF, writes);
         Some(Self { writes: writes.saturating_add(1), next_write: now + delay })
     }
 }

@@ -1,5 +1,4 @@
-//! Certificate management and TLS. This is the only module that uses rustls directly; HTTP clients
-//! elsewhere pass its client configurations to `hyper_rustls`.
+//! Certificate management and TLS. This is the only module that uses rustls directly.
 //!
 //! Supports TLS 1.2 with authenticated encryption and TLS 1.3, using rustls with ring. ALPN
 //! negotiates HTTP/2 or HTTP/1.1.

@@ -2,6 +2,7 @@
 
 use super::Scratch;
 use crate::base::object::Object;
+use crate::base::stable_hash::stable_hash;
 use crate::model::inventory::{RESTORE_DRILL_LABEL, is_scratch_name};
 use crate::run::pin::RUN_LABEL;
 
@@ -10,9 +11,7 @@ pub(crate) const RESTORED_FROM: &str = "firebreak.dev/restored-from";
 
 /// Returns the ID of a restore. The same request has the same ID, so a second run finds the copy of the first.
 pub(crate) fn id_of(request: &str) -> String {
-    // FNV-1a, which unlike the standard hasher is the same in every release.
-    let mix = |hash: u64, byte: u8| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    format!("{:016x}", request.bytes().fold(0xcbf2_9ce4_8422_2325, mix))
+    format!("{:016x}", stable_hash(request.bytes()))
 }
 
 impl<'a> Scratch<'a> {
@@ -29,5 +28,15 @@ impl<'a> Scratch<'a> {
             && object.annotation(RESTORED_FROM).is_some()
             && object.label(RUN_LABEL).is_none();
         is_copy.then_some(copy)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn id_of_a_stored_copy_never_changes() {
+        assert_eq!(id_of("orders uid-1 latest 0"), "c6d5fd017e1fc46b");
     }
 }

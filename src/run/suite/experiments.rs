@@ -9,6 +9,7 @@ use crate::api::experiment::suite::StepSpec;
 use crate::api::policy::{GROUP, VERSION};
 use crate::base::identity::AUTHOR;
 use crate::base::object::Object;
+use crate::base::stable_hash::stable_hash;
 use crate::model::inventory::Group;
 use crate::operators::DatabaseOperator;
 use crate::run::sanctioned::{self, MAX_NAME_LEN};
@@ -30,7 +31,7 @@ pub(crate) const SAMPLE_NAMESPACE: &str = "suite--namespace";
 
 /// Returns eight hexadecimal digits that are the same in every version.
 pub(crate) fn short_hash(parts: &[&str]) -> String {
-    let hash = crate::backup::stable_hash(parts.iter().flat_map(|part| part.bytes().chain([0])));
+    let hash = stable_hash(parts.iter().flat_map(|part| part.bytes().chain([0])));
     format!("{:08x}", (hash ^ (hash >> 32)) & 0xffff_ffff)
 }
 
@@ -199,5 +200,15 @@ fn substitute(value: &mut Value, name: &str, namespace: &str) {
             fields.values_mut().for_each(|field| substitute(field, name, namespace));
         }
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hash_in_the_names_of_stored_experiments_never_changes() {
+        assert_eq!(short_hash(&["weekly", "orders"]), "eb9ce025");
     }
 }

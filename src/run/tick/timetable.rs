@@ -7,6 +7,7 @@ use jiff::Timestamp;
 
 use crate::api::experiment::sanctioned::ConcurrencyPolicy;
 use crate::base::calendar::Schedule;
+use crate::base::stable_hash::stable_hash;
 
 /// Maximum number of missed ticks that are counted. Each one is looked up in all schedules, and the
 /// exact count is useless after, say, a year of a schedule that fires every minute.
@@ -53,11 +54,7 @@ impl Timetable {
             return Duration::ZERO;
         }
         let bytes = self.uid.bytes().chain(tick.as_second().to_le_bytes());
-        // FNV-1a: the hash only needs to be well spread and to never change.
-        let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
-            (hash ^ u64::from(byte)).wrapping_mul(0x0000_0100_0000_01b3)
-        });
-        Duration::from_secs(hash % max.saturating_add(1))
+        Duration::from_secs(stable_hash(bytes) % max.saturating_add(1))
     }
 
     /// Returns the next `count` distinct ticks after a timestamp, across all schedules.

@@ -10,7 +10,7 @@ use tokio::time::sleep;
 use super::leader::{LeaderTask, task};
 use crate::cluster::k8s::Clock;
 use crate::cluster::k8s::view::ViewSource;
-use crate::cluster::telemetry::metrics::{AddedFamily, Family, Metrics, Sample, metrics};
+use crate::cluster::telemetry::metrics::{Family, Metrics, Sample, metrics};
 use crate::model::assessment::{Assessment, NoBackup, ProblemKind, Thresholds};
 use crate::model::inventory::{Group, Inventory};
 use crate::risk::{Reason, is_accepted};
@@ -46,9 +46,8 @@ pub(crate) fn leader_task(views: &Arc<dyn ViewSource>, clock: &Clock) -> LeaderT
 fn export(metrics: &Metrics, inventory: &Inventory, now: Timestamp) {
     if inventory.unavailable().is_none() || inventory.groups().len() > 0 {
         metrics.replace(&FAMILIES, &samples(inventory, now));
-        metrics.replace_by_name(AddedFamily::BackupProblem.name(), &problems(inventory, now));
-        metrics
-            .replace_by_name(AddedFamily::ReleasedVolume.name(), &released_volumes(inventory, now));
+        metrics.replace_with_ones(Family::BackupProblem, &problems(inventory, now));
+        metrics.replace_with_ones(Family::ReleasedVolume, &released_volumes(inventory, now));
     }
 }
 

@@ -8,6 +8,7 @@ use std::time::Duration;
 use futures::future::select_all;
 use tokio::time::{Instant, sleep_until};
 
+use crate::base::backoff::exponential_delay;
 use crate::cluster::k8s::changes::Changes;
 
 /// Delay after the first failure. It doubles with each further one.
@@ -71,9 +72,10 @@ impl WorkQueue {
         let is_immediate = requeue == Requeue::After(Duration::ZERO);
         entry.immediate = if is_immediate { entry.immediate + 1 } else { 0 };
         let has_failed = requeue == Requeue::Backoff || entry.immediate > MAX_IMMEDIATE;
-        let factor = 2_u32.saturating_pow(entry.failures);
         let delay = match requeue {
-            _ if has_failed => Some(FIRST_BACKOFF.saturating_mul(factor).min(self.max_backoff)),
+            _ if has_failed => {
+                Some(exponential_delay(FIRST_BACKOFF, self.max_backoff, entry.failures))
+            }
             Requeue::After(delay) => Some(delay),
             Requeue::Never | Requeue::Backoff => None,
         };

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use super::rule::MAX_BACKOFF;
+use crate::base::backoff::exponential_delay;
 
 /// Number of consecutive attempts that may hang before the probe backs off.
 const HUNG_ATTEMPTS_BEFORE_BACKOFF: u32 = 10;
@@ -13,8 +14,7 @@ const HUNG_ATTEMPTS_BEFORE_BACKOFF: u32 = 10;
 /// precisely.
 pub(super) fn next_delay(interval: Duration, hung_attempts: u32) -> Duration {
     let hung_attempts = hung_attempts.saturating_sub(HUNG_ATTEMPTS_BEFORE_BACKOFF);
-    let backoff = interval.saturating_mul(1_u32.checked_shl(hung_attempts).unwrap_or(u32::MAX));
-    backoff.min(MAX_BACKOFF.max(interval))
+    exponential_delay(interval, MAX_BACKOFF.max(interval), hung_attempts)
 }
 
 #[cfg(test)]

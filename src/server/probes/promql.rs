@@ -16,7 +16,7 @@ pub(super) async fn probe(spec: &QuerySpec, client: &AuthClient) -> AttemptResul
     let url = format!("{}/api/v1/query", spec.url.trim_end_matches('/'));
     let form = "application/x-www-form-urlencoded";
     let request = Request::post(url).header("content-type", form);
-    let body = format!("query={}", form_encode(&spec.query));
+    let body = form_body(&spec.query);
     let response = client.send(request, body.into_bytes()).await;
     let values = response.and_then(|response| parse_values(&response));
     // Masking comes first, because truncation could leave a part of a Secret value.
@@ -82,20 +82,8 @@ fn items(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
-/// Percent-encodes a form value.
-fn form_encode(text: &str) -> String {
-    let mut form = String::with_capacity(text.len());
-    for byte in text.bytes() {
-        if byte.is_ascii_alphanumeric() || b"-_.".contains(&byte) {
-            form.push(char::from(byte));
-        } else {
-            let digit = |it: u8| char::from_digit(u32::from(it), 16).unwrap_or('0');
-            let digits = [byte >> 4, byte & 15].map(|it| digit(it).to_ascii_uppercase());
-            form.push('%');
-            form.extend(digits);
-        }
-    }
-    form
+fn form_body(query: &str) -> String {
+    form_urlencoded::Serializer::new(String::new()).append_pair("query", query).finish()
 }
 
 #[cfg(test)]
@@ -173,6 +161,6 @@ mod tests {
 
     #[test]
     fn query_is_form_encoded() {
-        assert_eq!(form_encode("a{b=\"c\"} + 1&x=é"), "a%7Bb%3D%22c%22%7D%20%2B%201%26x%3D%C3%A9");
+        assert_eq!(form_body("a{b=\"c\"} + 1&x=é"), "query=a%7Bb%3D%22c%22%7D+%2B+1%26x%3D%C3%A9");
     }
 }

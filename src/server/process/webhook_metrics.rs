@@ -10,7 +10,7 @@ use super::webhook_configurations::{CONFIGURATIONS, api, is_lifted, webhooks};
 use crate::cluster::k8s::Clock;
 use crate::cluster::k8s::dynamic::with_timeout;
 use crate::cluster::k8s::view::ViewSource;
-use crate::cluster::telemetry::metrics::{AddedFamily, metrics};
+use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::policy::PolicySet;
 use crate::server::controller::leader::{LeaderTask, task};
 use crate::server::manifests::{NAME, data_guard};
@@ -32,7 +32,7 @@ pub(super) fn leader_task(
                     let state = state(&client, kind, name, &policies).await;
                     series.push([kind, name, state].map(str::to_owned).into());
                 }
-                metrics().replace_by_name(AddedFamily::WebhookConfiguration.name(), &series);
+                metrics().replace_with_ones(Family::WebhookConfiguration, &series);
                 sleep(INTERVAL).await;
             }
         },

@@ -344,8 +344,8 @@ async fn validate(
             let (verdict, inputs) = deadline::scope(deadline, judging).await;
             let elapsed = started.elapsed();
             logging::log_verdict(&uid, &request, &verdict, elapsed);
-            metrics::record_verdict(&request, &verdict, elapsed);
-            traces::trace_verdict((trace_parent, &uid, &request), &verdict, elapsed);
+            let trace_id = traces::trace_verdict((trace_parent, &uid, &request), &verdict, elapsed);
+            metrics::record_verdict(&request, &verdict, elapsed, trace_id);
             let reply = reply(&review::verdict_response(uid, &verdict));
             if let Some(recorder) = &webhook.recorder {
                 recorder.record(body.into(), verdict, inputs);

@@ -307,7 +307,7 @@ impl<S: Sync> FromRequestParts<S> for TraceParent {
         }
         let header = parts.headers.get("traceparent");
         let header = header.and_then(|it| it.to_str().ok());
-        Ok(Self(header.and_then(SpanContext::parse)))
+        Ok(Self(header.and_then(traces::parse_traceparent)))
     }
 }
 

@@ -161,8 +161,8 @@ async fn inject_defaults(
     }
     let elapsed = started.elapsed();
     logging::log_backup_injection(&uid, request, &injection, elapsed);
-    metrics::record_backup_injection(request, &injection, elapsed);
-    traces::trace_injection((trace_parent, &uid, request), &injection, elapsed);
+    let trace_id = traces::trace_injection((trace_parent, &uid, request), &injection, elapsed);
+    metrics::record_backup_injection(request, &injection, elapsed, trace_id);
     match review::injection_response(uid, &injection) {
         Ok(response) => reply(&response),
         Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, &error.to_string()),

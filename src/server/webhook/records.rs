@@ -6,6 +6,7 @@ use kube::Client;
 use tokio::sync::mpsc;
 use tokio::time::sleep;
 
+use crate::base::backoff::exponential_delay;
 use crate::cluster::k8s::Task;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::record_pages::{self, Record};
@@ -36,14 +37,14 @@ impl<R: Record> RecordWriter<R> {
 
 async fn write_loop<R: Record>(client: DynamicClient, mut receiver: mpsc::Receiver<Vec<R>>) {
     while let Some(mut records) = receiver.recv().await {
-        let mut delay = FIRST_RETRY;
+        let mut failures = 0;
         while let Err(error) = record_pages::append(&client, &mut records).await {
             if error.is_permanent() {
                 log_unwritten(&records, &error.to_string());
                 break;
             }
-            sleep(delay).await;
-            delay = (delay * 2).min(MAX_RETRY);
+            sleep(exponential_delay(FIRST_RETRY, MAX_RETRY, failures)).await;
+            failures += 1;
         }
     }
     // The server treats the end of a task as a failure.

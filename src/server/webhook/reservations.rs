@@ -22,7 +22,7 @@ use crate::base::calendar::format_measured;
 use crate::base::request::Request;
 use crate::chaos;
 use crate::cluster::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
-use crate::cluster::telemetry::metrics::{AddedFamily, Family, metrics};
+use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::{
     Ledger, REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, Reservation, build_reservation, ledgers_for_groups,
@@ -120,7 +120,7 @@ impl Ledgers {
                 format_measured(limit)
             ),
         };
-        metrics().count(AddedFamily::ReservationFailures, &[]);
+        metrics().count(Family::ReservationFailures, &[]);
         if !pending.new.is_removal() {
             return (judged.reservation_failed(&message), Vec::new());
         }

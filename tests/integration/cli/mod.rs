@@ -11,6 +11,7 @@ pub(crate) mod connections;
 pub(crate) mod console;
 pub(crate) mod deployers;
 mod drills;
+mod encodings;
 mod fleet;
 mod formats;
 mod gitops;

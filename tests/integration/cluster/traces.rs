@@ -36,8 +36,7 @@ type SpanSender = mpsc::UnboundedSender<Value>;
 async fn receive_spans(State(spans): State<SpanSender>, body: Bytes) -> &'static str {
     let batch: Value = serde_json::from_slice(&body).unwrap();
     let all = &batch["resourceSpans"][0];
-    let service = &all["resource"]["attributes"][0];
-    assert_eq!(service["value"]["stringValue"], "firebreak");
+    assert_eq!(attribute(&all["resource"], "service.name"), "firebreak");
     for span in all["scopeSpans"][0]["spans"].as_array().unwrap() {
         // The test may have dropped the receiver.
         let _ = spans.send(span.clone());
@@ -69,7 +68,7 @@ fn review() -> Value {
         "object": object}})
 }
 
-/// Returns a string attribute of a span.
+/// Returns a string attribute of a span or a resource.
 fn attribute<'s>(span: &'s Value, key: &str) -> &'s str {
     let mut all = span["attributes"].as_array().unwrap().iter();
     let found = all.find(|it| it["key"] == key);
@@ -121,7 +120,7 @@ async fn review_is_a_child_span_and_run_is_one_trace() {
     assert_eq!((attribute(review, "uid"), attribute(review, "decision")), ("a-uid", "Deny"));
     assert!(attribute(review, "reasons").contains("QuorumLost"), "{review:#}");
     let run = named("run");
-    assert!(run["parentSpanId"].is_null(), "{run:#}");
+    assert_eq!(run["parentSpanId"], "", "{run:#}");
     assert_eq!(attribute(run, "outcome"), "Passed");
     for step in ["Pending", "Active"] {
         assert_eq!(named(step)["parentSpanId"], run["spanId"], "{step}");

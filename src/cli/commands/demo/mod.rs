@@ -219,10 +219,10 @@ async fn serve_until_interrupted(
     url: &str,
     body: &Value,
 ) -> anyhow::Result<()> {
-    let dir = std::env::temp_dir().join(format!("firebreak-demo-{}", std::process::id()));
-    std::fs::create_dir_all(&dir).context("failed to create temporary directory")?;
-    let ca_file = dir.join("ca.crt");
-    let review = dir.join("review.json");
+    let dir = tempfile::TempDir::with_prefix("firebreak-demo-")
+        .context("failed to create temporary directory")?;
+    let ca_file = dir.path().join("ca.crt");
+    let review = dir.path().join("review.json");
     std::fs::write(&ca_file, &certificate.authority).context("failed to write CA certificate")?;
     std::fs::write(&review, body.to_string()).context("failed to write AdmissionReview")?;
     writeln!(
@@ -232,7 +232,7 @@ async fn serve_until_interrupted(
     )?;
     out.flush()?;
     let interrupted = tokio::signal::ctrl_c().await.context("failed to wait for Ctrl-C");
-    std::fs::remove_dir_all(&dir).context("failed to remove temporary directory")?;
+    dir.close().context("failed to remove temporary directory")?;
     interrupted
 }
 

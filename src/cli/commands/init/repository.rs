@@ -27,9 +27,10 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
     let top = git(&["rev-parse", "--show-cdup"]).unwrap_or_default();
     let file = project_file.map_or_else(|| Path::new(&top).join(FILE_NAMES[0]), Path::to_owned);
     let dir = file.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let text = match project_file {
-        Some(file) => read_file(file).map_err(anyhow::Error::msg)?,
-        None => String::new(),
+    let text = if project_file.is_some() || file.exists() {
+        read_file(&file).map_err(anyhow::Error::msg).with_context(|| file.display().to_string())?
+    } else {
+        String::new()
     };
     let project = Project::of_revision(&file, &text);
     let draft_file = normalize(&dir.join(DRAFT_FILE));
@@ -48,9 +49,9 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
     }
     let header = if text.is_empty() { PROJECT_HEADER } else { "" };
     let line_break = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
-    let addition = format!("{header}{line_break}{}\n", settings.join("\n"));
+    let extended_text = format!("{text}{header}{line_break}{}\n", settings.join("\n"));
     // Lines cannot be appended to every form of YAML.
-    let extended = Project::of_revision(&file, &format!("{text}{addition}"));
+    let extended = Project::of_revision(&file, &extended_text);
     ensure!(
         extended.written.len() == project.written.len() + settings.len(),
         "{} cannot be extended, so nothing was written; add `edition: {}` to it",
@@ -72,9 +73,8 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
     if settings.is_empty() {
         writeln!(out, "Left {} as it is, because it has an edition.", file.display())?;
     } else {
-        let opened = OpenOptions::new().append(true).create(true).open(&file);
-        opened
-            .and_then(|mut opened| opened.write_all(addition.as_bytes()))
+        // The whole file is written, because UTF-8 cannot be appended to UTF-16.
+        fs::write(&file, extended_text)
             .with_context(|| format!("failed to write {}", file.display()))?;
         writeln!(out, "Wrote `{}` to {}.", settings.join("` and `"), file.display())?;
     }

@@ -314,6 +314,6 @@ mod tests {
     fn shell_quote_yields_a_single_argument() {
         assert_eq!(shell_quote("db-1"), "db-1");
         assert_eq!(shell_quote(""), "''");
-        assert_eq!(shell_quote("it's $(x)"), r"'it'\''s $(x)'");
+        assert_eq!(shell_quote("it's $(x)"), r#""it's "'$(x)'"#);
     }
 }

@@ -14,6 +14,7 @@ use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::base::object::Object;
 use crate::base::yaml;
 use crate::cli::commands::init::drafted_drill;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::dynamic::named_ref;
 use crate::guard::policy::{did_you_mean, nearest};
@@ -61,7 +62,7 @@ impl Original<'_> {
 
 /// Reads the drill in a file, which must be one of this database.
 fn read_drill(path: &Path, group: &Group, inventory: &Inventory) -> anyhow::Result<RestoreSpec> {
-    let text = std::fs::read_to_string(path)?;
+    let text = read_file(path).map_err(anyhow::Error::msg)?;
     for document in yaml::read(&text, usize::MAX) {
         let object = Object::new(document.map_err(|error| anyhow!("{error}"))?.value)?;
         let named = SanctionedExperimentSpec::deserialize(&object.value()["spec"])

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 use std::io::{BufRead as _, BufReader, Read as _, Write as _};
 use std::process::{Child, ChildStdin, ChildStdout, Command, Stdio};
 
-use anyhow::{Context as _, anyhow, bail, ensure};
+use anyhow::{Context as _, bail, ensure};
+
+use crate::cli::inputs::files::decode;
 
 /// Prefix of the file mode of a symlink.
 const SYMLINK_MODE_PREFIX: &str = "120";
@@ -127,9 +129,7 @@ enum GitObject {
 impl GitObject {
     fn into_text(self) -> anyhow::Result<String> {
         match self {
-            Self::File(bytes) => {
-                String::from_utf8(bytes).map_err(|_| anyhow!("file is not valid UTF-8"))
-            }
+            Self::File(bytes) => decode(&bytes).into_valid().map_err(anyhow::Error::msg),
             Self::Directory(_) => bail!("path is a directory, expected a file"),
             Self::Missing(reason) => bail!(reason),
         }

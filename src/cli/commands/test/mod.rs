@@ -165,8 +165,6 @@ impl Session<'_> {
         let file = path.display().to_string();
         let text =
             files::read_file(&path).map_err(|message| anyhow::anyhow!("{file}: {message}"))?;
-        // A byte order mark would hide a heading or key on the first line.
-        let text = text.trim_start_matches('\u{feff}').to_owned();
         let test_file = TestFile { path, file, text };
         let ParsedTests { all, failures, skipped } = self.parse_file(&test_file);
         self.report.failures.extend(failures);

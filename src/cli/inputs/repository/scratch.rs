@@ -1,9 +1,11 @@
 //! A temporary directory, in which a deployer's changes are made without touching the repository.
 
-use std::fs::{self, DirBuilder};
+use std::fs::{self, Permissions};
 use std::io;
-use std::os::unix::fs::{DirBuilderExt as _, symlink};
+use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::path::{Path, PathBuf};
+
+use tempfile::TempDir;
 
 use super::deployers::Source;
 
@@ -11,24 +13,25 @@ use super::deployers::Source;
 pub(super) const PREFIX: &str = "firebreak-";
 
 /// Removed when dropped.
-pub(super) struct Scratch(PathBuf);
+pub(super) struct Scratch(TempDir);
 
 impl Scratch {
     pub(super) fn new() -> io::Result<Self> {
-        let path = std::env::temp_dir().join(format!("{PREFIX}{:x}", fastrand::u64(..)));
-        DirBuilder::new().mode(0o700).create(&path)?;
-        path.canonicalize().map(Self)
+        // Paths in it are compared with canonical ones, and on macOS the parent is behind a symbolic link.
+        let parent = std::env::temp_dir().canonicalize()?;
+        let owner_only = Permissions::from_mode(0o700);
+        tempfile::Builder::new().prefix(PREFIX).permissions(owner_only).tempdir_in(parent).map(Self)
     }
 
     pub(super) fn write(&self, name: &str, text: &str) -> io::Result<PathBuf> {
-        let file = self.0.join(name);
+        let file = self.0.path().join(name);
         fs::write(&file, text)?;
         Ok(file)
     }
 
     /// Returns the directory that stands for the root of the repository.
     pub(super) fn root(&self) -> PathBuf {
-        self.0.join("repository")
+        self.0.path().join("repository")
     }
 
     /// Mirrors a repository with symbolic links, except that one file in the source's directory gets
@@ -50,12 +53,5 @@ impl Scratch {
         }
         fs::write(&copy, text)?;
         Ok(copy)
-    }
-}
-
-impl Drop for Scratch {
-    fn drop(&mut self) {
-        // What is left behind does not change the result.
-        let _ = fs::remove_dir_all(&self.0);
     }
 }

@@ -20,6 +20,7 @@ use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
 pub use crate::base::object::escape_invisible;
+use crate::base::stable_hash::stable_hash;
 use crate::cli::terminal::Format;
 pub use entry::{EntryStatus, Finding, ReportEntry, Severity};
 
@@ -124,7 +125,11 @@ impl Findings {
             let identity = parts.map(String::as_str).join("\0");
             let count = occurrences.entry(identity.clone()).or_default();
             *count += 1;
-            KeyedFinding { entry, finding, fingerprint: fnv1a(&format!("{identity}\0{count}")) }
+            KeyedFinding {
+                entry,
+                finding,
+                fingerprint: fingerprint(&format!("{identity}\0{count}")),
+            }
         });
         keyed.collect()
     }
@@ -141,11 +146,9 @@ fn unique<T: PartialEq>(items: impl Iterator<Item = T>) -> Vec<T> {
     distinct
 }
 
-/// FNV-1a hash, which is stable across machines and versions. It is not cryptographic and does not
-/// hide its input.
-fn fnv1a(text: &str) -> String {
-    let step = |hash: u64, byte| (hash ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3);
-    format!("{:016x}", text.bytes().fold(0xcbf2_9ce4_8422_2325, step))
+/// Returns the fingerprint by which a CI system recognizes a finding of an earlier run.
+fn fingerprint(identity: &str) -> String {
+    format!("{:016x}", stable_hash(identity.bytes()))
 }
 
 #[cfg(test)]
@@ -153,8 +156,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fnv1a_matches_published_test_vectors() {
-        assert_eq!(fnv1a(""), "cbf29ce484222325");
-        assert_eq!(fnv1a("foobar"), "85944171f73967e8");
+    fn fingerprint_is_the_fnv_1a_hash_in_hexadecimal() {
+        assert_eq!(fingerprint(""), "cbf29ce484222325");
+        assert_eq!(fingerprint("foobar"), "85944171f73967e8");
     }
 }

@@ -1,8 +1,8 @@
 //! SARIF 2.1.0 output for code scanning. Each reason becomes a SARIF rule with its explanation.
 
 use std::collections::BTreeMap;
-use std::fmt::Write as _;
 
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use serde_json::{Value, json};
 
 use super::explanations::explanation;
@@ -112,15 +112,11 @@ fn location(FileLocation { file, line, column }: &FileLocation) -> Value {
 
 /// Converts a path to a URI reference, which is relative if the path is.
 fn file_uri(file: &str) -> String {
-    let mut uri = if file.starts_with('/') { "file://".to_owned() } else { String::new() };
-    for byte in file.bytes() {
-        if byte.is_ascii_alphanumeric() || b"/-._~".contains(&byte) {
-            uri.push(char::from(byte));
-        } else {
-            let _ = write!(uri, "%{byte:02X}");
-        }
-    }
-    uri
+    const RESERVED: &AsciiSet =
+        &NON_ALPHANUMERIC.remove(b'/').remove(b'-').remove(b'.').remove(b'_').remove(b'~');
+
+    let scheme = if file.starts_with('/') { "file://" } else { "" };
+    format!("{scheme}{}", utf8_percent_encode(file, RESERVED))
 }
 
 #[cfg(test)]

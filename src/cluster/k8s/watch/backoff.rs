@@ -6,6 +6,8 @@ use std::time::Duration;
 use tokio::sync::watch;
 use tokio::time::{sleep, timeout};
 
+use crate::base::backoff::exponential_delay;
+
 /// Upper bound of the first delay.
 const INITIAL_DELAY: Duration = Duration::from_secs(1);
 /// Upper bound of any delay.
@@ -41,8 +43,7 @@ pub(super) fn after(failures: u32) -> Duration {
 }
 
 fn max_delay(failures: u32) -> Duration {
-    let factor = 2_u32.saturating_pow(failures);
-    INITIAL_DELAY.saturating_mul(factor).min(MAX_DELAY)
+    exponential_delay(INITIAL_DELAY, MAX_DELAY, failures)
 }
 
 /// Backoff of one watch. After an outage each watch may wait up to 30 seconds, and nothing can be

@@ -18,6 +18,7 @@ use super::served::ServedKind;
 use super::timing::{MAX_SILENCE, watch_timeout};
 use super::{DEFAULT_STALENESS, backoff};
 use crate::api::policy::{GROUP, VERSION};
+use crate::base::backoff::exponential_delay;
 use crate::base::object::Object;
 use crate::cluster::k8s::changes::Changes;
 use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
@@ -176,14 +177,15 @@ impl Mirror {
     /// Keeps the copy current until cancelled. Of several callers, one does the work at a time.
     pub(crate) async fn run(&self) {
         let _running = self.running.lock().await;
-        let mut retry = FIRST_RETRY;
+        let mut failures = 0;
         loop {
             let Ok((objects, version)) = self.list(MAX_OUTAGE).await else {
-                sleep(backoff::between(retry / 2, retry)).await;
-                retry = retry.saturating_mul(2).min(MAX_RETRY);
+                let delay = exponential_delay(FIRST_RETRY, MAX_RETRY, failures);
+                sleep(backoff::between(delay / 2, delay)).await;
+                failures += 1;
                 continue;
             };
-            retry = FIRST_RETRY;
+            failures = 0;
             self.replace(&objects);
             let Some(version) = version else {
                 sleep(MAX_RETRY).await;

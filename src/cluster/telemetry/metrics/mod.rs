@@ -12,7 +12,6 @@ pub mod gauges;
 pub mod table;
 pub mod zero_init;
 
-mod exemplars;
 mod review;
 mod series;
 mod text;
@@ -23,17 +22,16 @@ pub use review::{record_backup_injection, record_verdict};
 pub use text::ExpositionFormat;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::{LazyLock, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use prometheus::{Registry, TextEncoder};
+use prometheus_client::encoding;
+use prometheus_client::registry::Registry;
 use tokio::time::Instant;
 
-use exemplars::Exemplars;
 use series::FamilySeries;
-pub(crate) use table::AddedFamily;
 use table::MetricKind;
-pub use table::{FAMILIES, Family, FamilyId};
+pub use table::{FAMILIES, Family};
 
 /// Maximum number of series per family.
 pub const MAX_SERIES: usize = 500;
@@ -68,8 +66,7 @@ pub struct Sample {
 pub struct Metrics {
     registry: Registry,
     /// Indexed like [`FAMILIES`].
-    series: Vec<FamilySeries>,
-    exemplars: Exemplars,
+    series: Vec<Arc<FamilySeries>>,
     /// Held while families are replaced, so that a scrape never sees a partial update.
     update_lock: Mutex<()>,
     /// Time at which each deleted experiment was first missing, by namespace and name.
@@ -78,47 +75,50 @@ pub struct Metrics {
 
 impl Default for Metrics {
     fn default() -> Self {
-        let registry = Registry::new();
-        let series = FAMILIES.iter().map(|row| FamilySeries::register(row, &registry));
-        Self {
-            series: series.collect(),
-            registry,
-            exemplars: Exemplars::default(),
-            update_lock: Mutex::default(),
-            deleted: Mutex::default(),
+        let series: Vec<_> =
+            Family::ALL.iter().map(|family| Arc::new(FamilySeries::new(*family))).collect();
+
+        let mut registry = Registry::default();
+        for family in &series {
+            registry.register_collector(Box::new(Arc::clone(family)));
         }
+
+        Self { registry, series, update_lock: Mutex::default(), deleted: Mutex::default() }
     }
 }
 
 impl Metrics {
     /// Increments a counter.
-    pub fn count(&self, family: impl Into<FamilyId>, labels: &[&str]) {
-        self.with_family(family, |series| series.record(labels, 1.0));
+    pub fn count(&self, family: Family, labels: &[&str]) {
+        self.series(family).record(labels, 1.0, None);
     }
 
     /// Sets a gauge.
-    pub fn set(&self, family: impl Into<FamilyId>, labels: &[&str], value: f64) {
-        self.with_family(family, |series| series.record(labels, value));
+    pub fn set(&self, family: Family, labels: &[&str], value: f64) {
+        self.series(family).record(labels, value, None);
     }
 
     /// Records a duration in a histogram.
-    pub fn observe(&self, family: impl Into<FamilyId>, labels: &[&str], elapsed: Duration) {
-        self.with_family(family, |series| {
-            series.record(labels, elapsed.as_secs_f64());
-        });
+    pub fn observe(&self, family: Family, labels: &[&str], elapsed: Duration) {
+        self.observe_traced(family, labels, elapsed, None);
     }
 
-    /// Attaches a trace ID as an exemplar to the bucket that contains `elapsed`.
-    pub fn add_exemplar(&self, family: Family, labels: &[&str], elapsed: Duration, trace_id: &str) {
-        self.with_family(family, |series| {
-            self.exemplars.record(series.info, labels, elapsed, trace_id);
-        });
+    /// Records a duration in a histogram. The ID of its trace becomes the exemplar of its bucket, so
+    /// that a slow request can be looked up.
+    fn observe_traced(
+        &self,
+        family: Family,
+        labels: &[&str],
+        elapsed: Duration,
+        trace_id: Option<String>,
+    ) {
+        self.series(family).record(labels, elapsed.as_secs_f64(), trace_id);
     }
 
     /// Records all `samples`.
     pub fn record(&self, samples: &[Sample]) {
-        for it in samples {
-            self.with_family(it.family, |series| series.record(&it.labels, it.number));
+        for sample in samples {
+            self.series(sample.family).record(&sample.labels, sample.number, None);
         }
     }
 
@@ -126,32 +126,34 @@ impl Metrics {
     pub fn replace(&self, families: &[Family], samples: &[Sample]) {
         let _guard = self.lock_updates();
         for family in families {
-            self.with_family(*family, FamilySeries::clear);
+            self.series(*family).clear();
         }
         self.record(samples);
     }
 
-    /// Atomically replaces the series of the family with this name by ones with the value 1.
-    pub fn replace_by_name(&self, name: &str, labels: &[Vec<String>]) {
+    /// Atomically replaces the series of a family by one with the value 1 for each set of labels.
+    pub fn replace_with_ones(&self, family: Family, label_sets: &[Vec<String>]) {
         let _guard = self.lock_updates();
-        if let Some(series) = self.series.iter().find(|series| series.info.name == name) {
-            series.clear();
-            for labels in labels {
-                series.record(labels, 1.0);
-            }
+        let series = self.series(family);
+        series.clear();
+        for labels in label_sets {
+            series.record(labels, 1.0, None);
         }
     }
 
     /// Removes the series of a family for which `should_keep` returns false.
     pub fn retain(&self, family: Family, should_keep: impl FnMut(&[String]) -> bool) {
-        self.with_family(family, |series| series.retain(should_keep));
+        self.series(family).retain(should_keep);
     }
 
     /// Clears the leader-only gauges, which the new leader reports from now on.
     pub fn clear_leader_gauges(&self) {
         let _guard = self.lock_updates();
-        let leader_only = self.series.iter().filter(|it| it.info.kind == MetricKind::ByLeader);
-        leader_only.for_each(FamilySeries::clear);
+        for series in &self.series {
+            if series.info.kind == MetricKind::ByLeader {
+                series.clear();
+            }
+        }
     }
 
     /// Retains the series of the `existing` experiments, given by namespace and name. Other
@@ -178,26 +180,26 @@ impl Metrics {
     /// Encodes all metrics in the Prometheus text format.
     #[must_use]
     pub fn encode(&self) -> String {
-        let _guard = self.lock_updates();
-        let families = self.registry.gather();
-        TextEncoder::new()
-            .encode_to_string(&families)
-            .unwrap_or_else(|error| format!("# {error}\n"))
+        self.encode_as(ExpositionFormat::Classic)
     }
 
     /// Encodes all metrics in `format`.
     #[must_use]
     pub fn encode_as(&self, format: ExpositionFormat) -> String {
-        match format {
-            ExpositionFormat::Classic => self.encode(),
-            ExpositionFormat::Open => text::to_openmetrics(&self.encode(), &self.exemplars),
-        }
+        let _guard = self.lock_updates();
+        let mut exposition = String::new();
+        // Writing to a `String` cannot fail.
+        let _ = match format {
+            ExpositionFormat::Classic => {
+                encoding::prometheus_text::encode(&mut exposition, &self.registry)
+            }
+            ExpositionFormat::Open => encoding::text::encode(&mut exposition, &self.registry),
+        };
+        exposition
     }
 
-    fn with_family(&self, family: impl Into<FamilyId>, action: impl FnOnce(&FamilySeries)) {
-        if let Some(series) = self.series.get(family.into().index) {
-            action(series);
-        }
+    fn series(&self, family: Family) -> &FamilySeries {
+        &self.series[family as usize]
     }
 
     fn lock_updates(&self) -> MutexGuard<'_, ()> {
@@ -210,20 +212,14 @@ mod tests {
     use super::*;
 
     #[test]
-    fn added_family_is_recorded_under_its_own_name() {
+    fn each_family_is_recorded_under_a_name_of_its_own() {
         let metrics = Metrics::default();
-        let family = AddedFamily::DatabaseRisk;
-        metrics.set(family, &["shop", "orders", "NoBackup", "Critical", "false"], 1.0);
-        assert!(metrics.encode().contains(&format!("\n{}{{", family.name())));
-    }
+        for (family, row) in Family::ALL.iter().zip(FAMILIES) {
+            let type_line = format!("# TYPE {} ", row.name);
+            assert!(!metrics.encode().contains(&type_line), "{}", row.name);
 
-    #[test]
-    fn all_families_are_registered_in_table_order() {
-        let metrics = Metrics::default();
-        assert_eq!(Family::Build as usize, 0);
-        for (index, series) in metrics.series.iter().enumerate() {
-            assert!(series.is_registered(), "{}", series.info.name);
-            assert_eq!(series.info.name, FAMILIES[index].name);
+            metrics.set(*family, row.labels, 1.0);
+            assert!(metrics.encode().contains(&type_line), "{}", row.name);
         }
     }
 
@@ -237,6 +233,13 @@ mod tests {
                 "{}",
                 row.name
             );
+            // The encoder writes names as they are, and Prometheus would reject the whole scrape.
+            for name in row.labels.iter().chain([&row.name]) {
+                assert!(
+                    name.chars().all(|letter| letter.is_ascii_lowercase() || letter == '_'),
+                    "{name}"
+                );
+            }
             // Help text must not need escaping in either format.
             assert!(!row.help.contains(['"', '\\']), "{}", row.name);
             if let MetricKind::Histogram(buckets) = row.kind {
@@ -258,8 +261,8 @@ mod tests {
             "firebreak_reservation_conflicts_total 2",
             "firebreak_leader 1",
             "firebreak_decision_duration_seconds_count 1",
-            "firebreak_decision_duration_seconds_bucket{le=\"0.00001\"} 0",
-            "firebreak_decision_duration_seconds_bucket{le=\"0.000025\"} 1",
+            "firebreak_decision_duration_seconds_bucket{le=\"1e-05\"} 0",
+            "firebreak_decision_duration_seconds_bucket{le=\"2.5e-05\"} 1",
         ] {
             assert!(text.lines().any(|it| it == line), "{line}:\n{text}");
         }

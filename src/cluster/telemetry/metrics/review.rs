@@ -9,9 +9,14 @@ use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Violation};
 
 /// Records a verdict and its latency.
-pub fn record_verdict(request: &Request, verdict: &Verdict, elapsed: Duration) {
+pub fn record_verdict(
+    request: &Request,
+    verdict: &Verdict,
+    elapsed: Duration,
+    trace_id: Option<String>,
+) {
     let metrics = metrics();
-    metrics.observe(Family::Answers, &["validate"], elapsed);
+    metrics.observe_traced(Family::Answers, &["validate"], elapsed, trace_id);
     let decision = match verdict.passed {
         Some(_) => "Pass",
         None => verdict.decision.name(),
@@ -40,9 +45,14 @@ fn enforcement_label(violation: &Violation) -> &'static str {
 }
 
 /// Records the outcome and latency of applying backup defaults to a database.
-pub fn record_backup_injection(request: &Request, injection: &Injection, elapsed: Duration) {
+pub fn record_backup_injection(
+    request: &Request,
+    injection: &Injection,
+    elapsed: Duration,
+    trace_id: Option<String>,
+) {
     let metrics = metrics();
-    metrics.observe(Family::Answers, &["mutate"], elapsed);
+    metrics.observe_traced(Family::Answers, &["mutate"], elapsed, trace_id);
     if request.dry_run {
         return;
     }

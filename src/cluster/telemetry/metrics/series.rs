@@ -1,177 +1,162 @@
 //! The series of one metric family, with a limit on cardinality.
 
-use std::collections::HashMap;
-use std::fmt::Debug;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::collections::BTreeMap;
+use std::fmt;
 use std::sync::{Mutex, MutexGuard, PoisonError};
+use std::time::SystemTime;
 
-use prometheus::core::Collector;
-use prometheus::{
-    Counter, CounterVec, Gauge, GaugeVec, Histogram, HistogramOpts, HistogramVec, Opts, Registry,
+use prometheus_client::collector::Collector;
+use prometheus_client::encoding::{
+    DescriptorEncoder, EncodeMetric as _, MetricEncoder, NoLabelSet,
 };
+use prometheus_client::metrics::MetricType;
+use prometheus_client::metrics::exemplar::HistogramWithExemplars;
 
 use super::MAX_SERIES;
-use super::table::{AddedFamily, FamilyInfo, MetricKind};
+use super::table::{FAMILIES, Family, FamilyInfo, MetricKind};
 
 /// Value of every label of the overflow series.
 const OTHER: &str = "other";
 
-/// Maximum number of series of risks, of which each database has several.
+/// Families of which each database has several series.
+const RISK_FAMILIES: [Family; 3] =
+    [Family::DatabaseRisk, Family::SuiteDatabase, Family::BackupProblem];
+
+/// Maximum number of series of each of the [`RISK_FAMILIES`].
 const MAX_RISK_SERIES: usize = 10_000;
 
-/// All series of one family.
+/// All series of one family. The library's own `Family` can neither limit nor list its series.
+#[derive(Debug)]
 pub(super) struct FamilySeries {
     pub(super) info: &'static FamilyInfo,
-    /// Existing series and their label values, keyed by the hash of the values.
-    by_labels: Mutex<HashMap<u64, (Vec<String>, Metric)>>,
-    /// `None` if the family's definition is invalid, which a test checks.
-    vector: Option<MetricVec>,
-}
-
-enum MetricVec {
-    Counter(CounterVec),
-    Gauge(GaugeVec),
-    Histogram(HistogramVec),
+    max_series: usize,
+    /// The label values under which everything beyond the limit is counted.
+    overflow_labels: Vec<String>,
+    by_labels: Mutex<BTreeMap<Vec<String>, Metric>>,
 }
 
 /// A single series.
+#[derive(Debug)]
 enum Metric {
-    Counter(Counter),
-    Gauge(Gauge),
-    Histogram(Histogram),
+    Counter(f64),
+    Gauge(f64),
+    Histogram(HistogramWithExemplars<[(&'static str, String); 1]>),
 }
 
 impl FamilySeries {
-    pub(super) fn register(info: &'static FamilyInfo, registry: &Registry) -> Self {
-        let vector = MetricVec::new(info).and_then(|vector| {
-            registry.register(vector.collector())?;
-            Ok(vector)
-        });
-        Self { info, by_labels: Mutex::default(), vector: vector.ok() }
-    }
-
-    /// Whether the family was registered successfully.
-    #[cfg(test)]
-    pub(super) fn is_registered(&self) -> bool {
-        self.vector.is_some()
-    }
-
-    /// Adds `value` to a counter, sets a gauge to it, or observes it in a histogram.
-    pub(super) fn record<L: AsRef<str> + Debug>(&self, labels: &[L], value: f64) {
-        // The `prometheus` crate panics on a wrong number of labels.
-        let count_matches = labels.len() == self.info.labels.len();
-        let Some(vector) = self.vector.as_ref().filter(|_| count_matches) else {
-            return;
-        };
-        // Hold the lock while recording. Otherwise a series removed concurrently would be recreated
-        // but not tracked.
-        let mut series = self.lock_series();
-        let hash = hash(labels);
-        if let Some((_, metric)) = series.get(&hash) {
-            metric.record(value);
-        } else if series.len() < MAX_SERIES
-            || [AddedFamily::DatabaseRisk, AddedFamily::SuiteDatabase, AddedFamily::BackupProblem]
-                .map(AddedFamily::name)
-                .contains(&self.info.name)
-                && series.len() < MAX_RISK_SERIES
-        {
-            let metric = vector.get_or_create(labels);
-            metric.record(value);
-            let labels = labels.iter().map(|it| it.as_ref().to_owned());
-            series.insert(hash, (labels.collect(), metric));
-        } else {
-            vector.get_or_create(&vec![OTHER; labels.len()]).record(value);
+    pub(super) fn new(family: Family) -> Self {
+        let info = &FAMILIES[family as usize];
+        Self {
+            info,
+            max_series: if RISK_FAMILIES.contains(&family) { MAX_RISK_SERIES } else { MAX_SERIES },
+            overflow_labels: vec![OTHER.to_owned(); info.labels.len()],
+            by_labels: Mutex::default(),
         }
+    }
+
+    /// Adds `value` to a counter, sets a gauge to it, or observes it in a histogram. There, a trace
+    /// ID becomes the exemplar of the value's bucket.
+    pub(super) fn record(&self, labels: &[impl AsRef<str>], value: f64, trace_id: Option<String>) {
+        if labels.len() != self.info.labels.len() {
+            return;
+        }
+        let mut labels: Vec<String> =
+            labels.iter().map(|label| label.as_ref().to_owned()).collect();
+
+        let mut series = self.lock_series();
+        if !series.contains_key(&labels) {
+            let overflow_count = usize::from(series.contains_key(&self.overflow_labels));
+            if series.len() - overflow_count >= self.max_series {
+                labels.clone_from(&self.overflow_labels);
+            }
+        }
+
+        series.entry(labels).or_insert_with(|| Metric::new(self.info.kind)).record(value, trace_id);
     }
 
     /// Removes all series.
     pub(super) fn clear(&self) {
-        let mut series = self.lock_series();
-        series.clear();
-        match &self.vector {
-            Some(MetricVec::Counter(vector)) => vector.reset(),
-            Some(MetricVec::Gauge(vector)) => vector.reset(),
-            Some(MetricVec::Histogram(vector)) => vector.reset(),
-            None => {}
-        }
+        self.lock_series().clear();
     }
 
-    /// Removes the series for which `should_keep` returns false.
+    /// Removes the series for which `should_keep` returns false, except the overflow series.
     pub(super) fn retain(&self, mut should_keep: impl FnMut(&[String]) -> bool) {
-        self.lock_series().retain(|_, (labels, _)| {
-            let should_keep = should_keep(labels);
-            if let (false, Some(vector)) = (should_keep, &self.vector) {
-                vector.remove(labels);
-            }
-            should_keep
-        });
+        self.lock_series()
+            .retain(|labels, _| *labels == self.overflow_labels || should_keep(labels));
     }
 
-    fn lock_series(&self) -> MutexGuard<'_, HashMap<u64, (Vec<String>, Metric)>> {
+    fn lock_series(&self) -> MutexGuard<'_, BTreeMap<Vec<String>, Metric>> {
         self.by_labels.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }
 
-fn hash<L: AsRef<str>>(labels: &[L]) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    for label in labels {
-        label.as_ref().hash(&mut hasher);
-    }
-    hasher.finish()
-}
-
-impl MetricVec {
-    fn new(info: &FamilyInfo) -> prometheus::Result<Self> {
-        let opts = Opts::new(info.name, info.help);
-        Ok(match info.kind {
-            MetricKind::Counter => Self::Counter(CounterVec::new(opts, info.labels)?),
-            MetricKind::Gauge | MetricKind::ByLeader => {
-                Self::Gauge(GaugeVec::new(opts, info.labels)?)
-            }
-            MetricKind::Histogram(buckets) => {
-                let opts = HistogramOpts::from(opts).buckets(buckets.to_vec());
-                Self::Histogram(HistogramVec::new(opts, info.labels)?)
-            }
-        })
-    }
-
-    fn collector(&self) -> Box<dyn Collector> {
-        match self {
-            Self::Counter(vector) => Box::new(vector.clone()),
-            Self::Gauge(vector) => Box::new(vector.clone()),
-            Self::Histogram(vector) => Box::new(vector.clone()),
+impl Collector for FamilySeries {
+    fn encode(&self, mut encoder: DescriptorEncoder<'_>) -> fmt::Result {
+        let series = self.lock_series();
+        if series.is_empty() {
+            return Ok(());
         }
-    }
 
-    /// Returns the series with these labels, creating it if necessary.
-    fn get_or_create<L: AsRef<str> + Debug>(&self, labels: &[L]) -> Metric {
-        match self {
-            Self::Counter(vector) => Metric::Counter(vector.with_label_values(labels)),
-            Self::Gauge(vector) => Metric::Gauge(vector.with_label_values(labels)),
-            Self::Histogram(vector) => Metric::Histogram(vector.with_label_values(labels)),
-        }
-    }
-
-    fn remove(&self, labels: &[String]) {
-        // The only error is that the series does not exist, which is the goal.
-        let _ = match self {
-            Self::Counter(vector) => vector.remove_label_values(labels),
-            Self::Gauge(vector) => vector.remove_label_values(labels),
-            Self::Histogram(vector) => vector.remove_label_values(labels),
+        let metric_type = match self.info.kind {
+            MetricKind::Counter => MetricType::Counter,
+            MetricKind::Gauge | MetricKind::ByLeader => MetricType::Gauge,
+            MetricKind::Histogram(_) => MetricType::Histogram,
         };
+        // The encoder appends the suffix of a counter.
+        let name = self.info.name.trim_end_matches("_total");
+        let mut encoder = encoder.encode_descriptor(name, self.info.help, None, metric_type)?;
+
+        for (values, metric) in series.iter() {
+            let mut labels: Vec<_> = self.info.labels.iter().copied().zip(values).collect();
+            labels.sort_unstable();
+            metric.encode(encoder.encode_family(&labels)?)?;
+        }
+        Ok(())
     }
 }
 
 impl Metric {
-    fn record(&self, value: f64) {
-        match self {
-            // A decreasing counter would look like a restart.
-            Self::Counter(metric) if value >= 0.0 => metric.inc_by(value),
-            Self::Counter(_) => {}
-            Self::Gauge(metric) => metric.set(value),
-            // NaN creates the series without an observation.
-            Self::Histogram(_) if value.is_nan() => {}
-            Self::Histogram(metric) => metric.observe(value),
+    fn new(kind: MetricKind) -> Self {
+        match kind {
+            MetricKind::Counter => Self::Counter(0.0),
+            MetricKind::Gauge | MetricKind::ByLeader => Self::Gauge(0.0),
+            MetricKind::Histogram(buckets) => {
+                Self::Histogram(HistogramWithExemplars::new(buckets.iter().copied()))
+            }
         }
     }
+
+    fn record(&mut self, value: f64, trace_id: Option<String>) {
+        match self {
+            // A decreasing counter would look like a restart.
+            Self::Counter(total) => *total += value.max(0.0),
+            Self::Gauge(current) => *current = value,
+            // NaN creates the series without an observation.
+            Self::Histogram(_) if value.is_nan() => {}
+            Self::Histogram(histogram) => {
+                let exemplar = trace_id.map(|id| [("trace_id", id)]);
+                histogram.observe(value, exemplar, Some(SystemTime::now()));
+            }
+        }
+    }
+
+    fn encode(&self, mut encoder: MetricEncoder<'_>) -> fmt::Result {
+        match self {
+            Self::Counter(total) => match whole_number(*total) {
+                Some(whole) => encoder.encode_counter::<NoLabelSet, _, f64>(&whole, None),
+                None => encoder.encode_counter::<NoLabelSet, _, f64>(total, None),
+            },
+            Self::Gauge(current) => match whole_number(*current) {
+                Some(whole) => encoder.encode_gauge(&whole),
+                None => encoder.encode_gauge(current),
+            },
+            Self::Histogram(histogram) => histogram.encode(encoder),
+        }
+    }
+}
+
+/// Returns the integer that `value` equals, so that a count is written as `2`, and not as `2.0`.
+#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "the value is checked")]
+fn whole_number(value: f64) -> Option<u64> {
+    ((0.0..1e15).contains(&value) && value.fract() == 0.0).then_some(value as u64)
 }

@@ -47,36 +47,12 @@ const RUN_BUCKETS: &[f64] =
 const RECOVERY_BUCKETS: &[f64] =
     &[5.0, 15.0, 30.0, 60.0, 90.0, 120.0, 180.0, 300.0, 600.0, 900.0, 1800.0];
 
-/// Identifies any metric family, including one that [`Family`] lacks.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-#[non_exhaustive]
-pub struct FamilyId {
-    /// Index into [`FAMILIES`].
-    pub(super) index: usize,
-}
-
-impl From<Family> for FamilyId {
-    fn from(family: Family) -> Self {
-        Self { index: family as usize }
-    }
-}
-
-impl From<AddedFamily> for FamilyId {
-    fn from(family: AddedFamily) -> Self {
-        Self { index: Family::ALL.len() + family as usize }
-    }
-}
-
 macro_rules! families {
-    (
-        $($(#[$doc:meta])* $family:ident => $name:literal, $kind:expr, [$($label:literal),*], $help:literal;)+
-        @added
-        $($added:ident => $added_name:literal, $added_kind:expr, [$($added_label:literal),*], $added_help:literal;)+
-    ) => {
+    ($($family:ident => $name:literal, $kind:expr, [$($label:literal),*], $help:literal;)+) => {
         /// Identifies a metric family.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum Family {
-            $($(#[$doc])* $family,)+
+            $(#[doc = $help] $family,)+
         }
 
         impl Family {
@@ -84,327 +60,222 @@ macro_rules! families {
             pub const ALL: &'static [Self] = &[$(Self::$family,)+];
         }
 
-        /// The families that [`Family`] lacks, because callers match it exhaustively.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-        pub(crate) enum AddedFamily {
-            $($added,)+
-        }
-
-        impl AddedFamily {
-            pub(crate) fn name(self) -> &'static str {
-                match self { $(Self::$added => $added_name,)+ }
-            }
-        }
-
-        /// Definitions of all families, in the order of [`Family::ALL`]. Those without a variant follow.
+        /// Definitions of all families, in the order of [`Family::ALL`].
         pub const FAMILIES: &[FamilyInfo] = &[
             $(FamilyInfo { name: $name, kind: $kind, labels: &[$($label),*], help: $help },)+
-            $(FamilyInfo {
-                name: $added_name,
-                kind: $added_kind,
-                labels: &[$($added_label),*],
-                help: $added_help,
-            },)+
         ];
     };
 }
 
 families! {
-    /// Build information.
     Build => "firebreak_build_info", MetricKind::Gauge, ["version", "tzdata"],
         "Always 1, labelled with the versions of firebreak and of its time zone database.";
-    /// Whether this replica is the leader.
     Leader => "firebreak_leader", MetricKind::Gauge, [],
         "1 if this replica is the leader, 0 otherwise.";
-    /// Validating admission requests.
     Verdicts => "firebreak_admission_requests_total", MetricKind::Counter,
         ["kind", "operation", "decision", "dry_run"],
         "Number of validating admission requests, by object kind, operation and decision. Pass means that the request injects no fault and was allowed without being judged.";
-    /// Policy violations.
     Violations => "firebreak_violations_total", MetricKind::Counter, ["policy", "reason", "enforcement"],
         "Number of policy violations found in admission requests, excluding dry runs. Violations covered by an Exemption have the enforcement Exempted.";
-    /// Latency of admission requests.
     Answers => "firebreak_admission_duration_seconds", MetricKind::Histogram(LATENCY_BUCKETS), ["webhook"],
         "Time from reading the body of an admission request to the response, including ledger reservations.";
-    /// Time to compute a verdict.
     Decisions => "firebreak_decision_duration_seconds", MetricKind::Histogram(LATENCY_BUCKETS), [],
         "Time to compute one verdict, excluding ledger reservations.";
-    /// Malformed admission requests.
     Refused => "firebreak_admission_refused_total", MetricKind::Counter, ["webhook"],
         "Number of malformed requests whose body could not be parsed as an AdmissionReview. The validating webhook denies them, and the mutating webhook leaves the object unchanged. Policy denials are not counted here.";
-    /// Admission requests that failed without a verdict.
     Unanswered => "firebreak_admission_unanswered_total", MetricKind::Counter, ["reason"],
         "Number of admission requests that got an HTTP error instead of a verdict, by reason: Busy (too many requests in flight), Late (timed out), Failed (the handler panicked) or Name (the client certificate has no accepted name). The API server admits such a request unchecked if the webhook's failurePolicy is Ignore.";
-    /// Time spent waiting for ledgers.
     Turns => "firebreak_reservation_wait_seconds", MetricKind::Histogram(WAIT_BUCKETS), [],
         "Time that an admission request waited to write its ledgers, queued behind other requests on this replica.";
-    /// Ledger write conflicts.
     Conflicts => "firebreak_reservation_conflicts_total", MetricKind::Counter, [],
         "Number of ledger writes that were retried because of a conflicting write.";
-    /// Uses of Exemptions.
     Exempted => "firebreak_exemption_uses_total", MetricKind::Counter, ["exemption"],
         "Number of requests that this replica admitted because of an Exemption.";
-    /// Recorded admission reviews.
     Recorded => "firebreak_recorded_reviews_total", MetricKind::Counter, ["outcome"],
         "Number of admission reviews submitted for recording, by outcome: Written, Dropped (the queue was full) or Failed.";
-    /// Staleness of the watch cache.
     Staleness => "firebreak_watch_staleness_seconds", MetricKind::Gauge, [],
         "Time since the stalest watch was last known to be up to date.";
-    /// Clock skew relative to the API server.
     ClockSkew => "firebreak_clock_skew_seconds", MetricKind::Gauge, [],
         "Offset of this replica's clock from the API server's, measured when it last wrote the status of a run. Positive if this replica is ahead.";
-    /// Expiry of the serving certificate.
     Certificate => "firebreak_webhook_certificate_expiry_timestamp_seconds", MetricKind::Gauge, [],
         "Unix time at which the serving certificate expires. Absent if no certificate is loaded.";
-    /// Outcomes of the mutating webhook.
     Injections => "firebreak_backup_injections_total", MetricKind::Counter, ["kind", "outcome"],
         "Number of database creates and updates seen by the mutating webhook, by outcome: Injected if backup defaults were added, otherwise the reason why they were not.";
-    /// Databases without backups.
     Unprotected => "firebreak_unprotected_databases", MetricKind::ByLeader, ["defaults"],
         "Number of databases selected by a BackupDefaults that have no backups, or might have none.";
-    /// Databases with injected backup defaults.
     Protected => "firebreak_injected_databases", MetricKind::ByLeader, ["defaults"],
         "Number of databases whose backups were configured by a BackupDefaults.";
-    /// Results of the last audit.
     AuditResults => "firebreak_audit_results", MetricKind::ByLeader, ["policy", "result"],
         "Number of results in the last audit of existing objects, by policy and result.";
-    /// Start time of the last audit.
     Audited => "firebreak_last_audit_timestamp_seconds", MetricKind::ByLeader, [],
         "Unix time at which the last audit started. Absent before the first audit.";
-    /// Objects omitted from audit reports.
     AuditLeftOut => "firebreak_audit_reports_left_out", MetricKind::ByLeader, [],
         "Number of objects that have no audit report because the limit on reports was reached. Objects with worse results are reported first.";
-    /// Current time of this replica.
     Clock => "firebreak_clock_timestamp_seconds", MetricKind::Gauge, [],
         "Unix time on this replica's clock at the time of the scrape.";
-    /// Finished runs.
     Runs => "firebreak_runs_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
         "Number of finished runs of a SanctionedExperiment, by outcome.";
-    /// Finished runs, by reason.
     Reasons => "firebreak_run_reasons_total", MetricKind::Counter, ["outcome", "reason"],
         "Number of finished runs across all experiments, by outcome and reason.";
-    /// Duration of runs.
     RunTime => "firebreak_run_duration_seconds", MetricKind::Histogram(RUN_BUCKETS), ["fault", "outcome"],
         "Time from the creation of a run until its outcome was known.";
-    /// Duration of run phases.
     PhaseTime => "firebreak_run_phase_duration_seconds", MetricKind::Histogram(RUN_BUCKETS), ["phase"],
         "Time that runs spent in each phase.";
-    /// Recovery outcomes.
     Recoveries => "firebreak_recoveries_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
         "Number of recoveries after a fault, by outcome: InTime, Late (after the deadline, or never) or Unseen (not observed well enough to decide).";
-    /// Recovery time.
     RecoveryTime => "firebreak_recovery_seconds", MetricKind::Histogram(RECOVERY_BUCKETS),
         ["namespace", "experiment", "database", "fault"],
         "Upper bound on the recovery time, for runs whose target recovered.";
-    /// Time to detection.
     Detection => "firebreak_detection_seconds", MetricKind::Histogram(SHORT_BUCKETS),
         ["namespace", "experiment", "database", "fault"],
         "Time from the fault taking effect until the first probe failure.";
-    /// Total downtime.
     Downtime => "firebreak_downtime_seconds_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],
         "Total time during runs in which writes were unavailable or a probe was failing.";
-    /// Data loss.
     DataLoss => "firebreak_data_loss_bytes_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],
         "Bytes of acknowledged writes that were lost, for runs that measure it.";
-    /// Runs that found inconsistent data.
     Inconsistencies => "firebreak_data_inconsistencies_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],
         "Number of runs that found lost, duplicated or diverging data.";
-    /// Split-brain events.
     SplitBrains => "firebreak_split_brain_events_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],
         "Number of times that more than one member accepted writes, for runs that measure it.";
-    /// Changes of the primary.
     RoleChanges => "firebreak_role_changes_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],
         "Number of runs in which another member became the primary, for targets whose primary is known.";
-    /// Time until the primary changed.
     RoleChangeTime => "firebreak_role_change_seconds", MetricKind::Histogram(RECOVERY_BUCKETS),
         ["namespace", "experiment", "database", "fault"],
         "Time from the fault taking effect until another member was observed as the primary.";
-    /// Probe requests.
     ProbeRequests => "firebreak_probe_requests_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
         "Number of requests sent by http, tcp and sql probes, by outcome: Good or Failed.";
-    /// Fault injection outcomes.
     Faults => "firebreak_injections_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
         "Number of faults that have ended, by outcome: Confirmed (its effect was seen), Unconfirmed (it was not), Failed (as reported by the chaos tool) or NotMade (the fault was never created).";
-    /// Pods affected by faults.
     Victims => "firebreak_pods_affected_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault"],
         "Number of pods affected by faults. If only the chaos tool's report confirms a fault, the targeted pods are counted.";
-    /// Aborted faults.
     Aborts => "firebreak_aborts_total", MetricKind::Counter, ["reason"],
         "Number of faults that were aborted before their planned end, by reason.";
-    /// Abort latency.
     AbortTime => "firebreak_abort_latency_seconds", MetricKind::Histogram(SHORT_BUCKETS), [],
         "Time from the decision to abort until the fault was fully reverted.";
-    /// Revert outcomes.
     Reverts => "firebreak_reverts_total", MetricKind::Counter, ["outcome"],
         "Number of fault reverts, by outcome: Reverted (completed) or Stuck (did not complete in time).";
-    /// Results of pre-flight checks.
     Checks => "firebreak_preflight_checks_total", MetricKind::Counter, ["check", "result"],
         "Number of pre-flight checks, by check and by its result at the end of the Preflight phase.";
-    /// Backups before fault injection.
     Backups => "firebreak_backups_total", MetricKind::Counter,
         ["namespace", "experiment", "database", "fault", "outcome"],
         "Number of backups required before a fault, by outcome: Made (a new backup was taken), Fresh (the latest backup was recent enough) or Failed.";
-    /// Outcomes of schedule ticks.
     Ticks => "firebreak_schedule_ticks_total", MetricKind::Counter,
         ["namespace", "experiment", "outcome"],
         "Number of schedule ticks, by outcome: Started, Missed (no leader was running) or the reason why the tick started no run.";
-    /// Current phase of open runs.
     Phase => "firebreak_run_phase", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run", "phase"],
         "1 for the current phase of an open run, 0 for the other phases.";
-    /// End time of active faults.
     FaultEnd => "firebreak_run_fault_end_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run"],
         "Unix time at which the active fault of a run is due to end.";
-    /// Last complete observation of active faults.
     Watched => "firebreak_run_watched_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run"],
         "Unix time of the last complete observation of a run whose fault is active.";
-    /// Current probe results.
     ProbeSuccess => "firebreak_probe_success", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run", "probe"],
         "1 if a probe of an open run is passing, 0 otherwise.";
-    /// Probe latency quantiles.
     ProbeLatency => "firebreak_probe_latency_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault", "run", "share"],
         "Response time of the probes of an open run, since the start of the run or, once injected, of its fault. The share label is the quantile: 0.5 or 0.99.";
-    /// Healthy members of the target.
     Healthy => "firebreak_healthy_members", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Number of healthy members of the experiment's target.";
-    /// Minimum healthy members of the target.
     Minimum => "firebreak_minimum_members", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Number of members of the experiment's target that must stay healthy during a run.";
-    /// Desired members of the target.
     Desired => "firebreak_desired_members", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Desired number of members of the experiment's target.";
-    /// Replication lag.
     Lag => "firebreak_replication_lag_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Replication lag of the experiment's target, if its operator reports it.";
-    /// Completion time of the newest backup.
     Backup => "firebreak_last_backup_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Unix time at which the latest backup of the experiment's target completed. Absent if no backup is known.";
-    /// Runs with a stuck revert.
     Stuck => "firebreak_cleanup_stuck", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "1 if an open run of the experiment has a fault that could not be reverted in time, 0 otherwise.";
-    /// End time of the last run.
     LastRun => "firebreak_last_run_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault", "outcome", "reason"],
         "Unix time at which the experiment's last non-skipped run ended.";
-    /// Recovery time of the last run.
     LastRecovery => "firebreak_last_recovery_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Upper bound on the recovery time in the last non-skipped run.";
-    /// Recovery deadline of the last run.
     Deadline => "firebreak_recovery_deadline_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Time allowed for recovery in the last non-skipped run.";
-    /// Resilience score of the last run.
     Score => "firebreak_resilience_score_ratio", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Score of the last non-skipped run: 1 if it passed, 0.75 if it did so with over 30 seconds of downtime, 0.5 if the target recovered with its data but the run failed or breached a safety condition, 0 if it did not.";
-    /// Downtime in the last run.
     LastDowntime => "firebreak_last_downtime_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Time in which writes were unavailable or a probe was failing, in the last non-skipped run.";
-    /// Probe success ratio of the last run.
     LastSuccess => "firebreak_last_probe_success_ratio", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Fraction of probe requests that succeeded in the last non-skipped run.";
-    /// Throughput drop in the last run.
     Drop => "firebreak_throughput_drop_ratio", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Fraction by which the rate of successful probe requests fell during the fault of the last non-skipped run, if measured.";
-    /// Peak replication lag in the last run.
     LagPeak => "firebreak_replication_lag_peak_seconds", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "Peak replication lag in the last non-skipped run, if measured.";
-    /// Creation time of experiments.
     Created => "firebreak_schedule_created_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment"],
         "Unix time at which the SanctionedExperiment was created.";
-    /// Time of the next tick.
     NextTick => "firebreak_schedule_next_tick_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment"],
         "Unix time of the experiment's next tick. Absent if the experiment is suspended or has no next tick.";
-    /// Time of the last handled tick.
     LastTick => "firebreak_schedule_last_tick_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment"],
         "Unix time of the experiment's last handled tick, whether or not it started a run.";
-    /// End time of the last passed run.
     LastPass => "firebreak_schedule_last_success_timestamp_seconds", MetricKind::ByLeader,
         ["namespace", "experiment"],
         "Unix time at which the experiment's last passed run ended. Absent if no passed run is retained.";
-    /// Mean interval between ticks.
     Period => "firebreak_schedule_period_seconds", MetricKind::ByLeader, ["namespace", "experiment"],
         "Mean interval between the experiment's upcoming ticks.";
-    /// Whether an experiment is suspended.
     Suspended => "firebreak_schedule_suspended", MetricKind::ByLeader, ["namespace", "experiment"],
         "1 if the experiment is suspended, 0 otherwise.";
-    /// Coverage of disaster-recovery scenarios.
     Coverage => "firebreak_scenario_coverage_ratio", MetricKind::ByLeader, ["namespace"],
         "Fraction of the disaster-recovery scenarios declared by the namespace's experiments that have a retained, passed run.";
-    /// Whether an emergency stop is engaged.
     Stopped => "firebreak_emergency_stop_engaged", MetricKind::ByLeader, [],
         "1 if an EmergencyStop exists or EmergencyStops cannot be read, 0 otherwise.";
-    /// Creation time of the oldest EmergencyStop.
     StoppedSince => "firebreak_emergency_stop_timestamp_seconds", MetricKind::ByLeader, [],
         "Unix time at which the oldest EmergencyStop was created. Absent if there is none.";
-    /// Ledger reservations.
     Reservations => "firebreak_reservations", MetricKind::ByLeader, ["database", "state"],
         "Number of reservations that experiments hold on a database or workload, by state.";
-    /// Leftover chaos objects.
     Orphans => "firebreak_orphans", MetricKind::ByLeader, ["kind"],
         "Number of leftover objects, by kind: objects of finished runs that could not be deleted, and objects not created by firebreak that are labelled as chaos and older than an hour.";
-    /// Users that write like a chaos tool's controller but are not recognized as one.
     UnrecognizedController => "firebreak_unrecognized_controller_timestamp_seconds", MetricKind::Gauge, ["account", "cause"],
         "Unix time at which a user last updated the status of a chaos object without being recognized as its controller. The cause is RepeatedDenials or AuthorizationFailed.";
-    /// Policy violations by chaos that is live.
     LiveBreaches => "firebreak_live_chaos_breach", MetricKind::ByLeader, ["namespace", "kind", "name", "policy", "reason"],
         "1 for each policy violation by a chaos object that is live, whoever created it.";
-    /// Breaches that have been found.
     BreachesSeen => "firebreak_live_chaos_breaches_total", MetricKind::Counter, ["policy", "reason", "action"],
         "Number of policy violations found in live chaos. The action is Report or Abort.";
-    /// Chaos Mesh Schedules that have stopped firing.
     StalledSchedules => "firebreak_chaos_schedule_stalled", MetricKind::ByLeader, ["namespace", "name"],
         "1 for each Chaos Mesh Schedule that has missed a tick and creates no more runs.";
-    /// Whether the fault of the last run was observed.
     InjectionVerified => "firebreak_last_injection_verified", MetricKind::ByLeader,
         ["namespace", "experiment", "database", "fault"],
         "1 if firebreak observed the fault of the last non-skipped run, and 0 if it could not verify it.";
-    /// Completion time of each database's newest backup.
     DatabaseBackup => "firebreak_database_backup_timestamp_seconds", MetricKind::ByLeader, ["namespace", "database"],
         "Unix time at which the latest backup of a database completed: the latest that counts, or else the latest on record. Absent if there is none.";
-    /// Databases without a known backup.
     DatabaseBackupMissing => "firebreak_database_backup_missing", MetricKind::ByLeader, ["namespace", "database", "cause"],
         "1 for each database without a known backup. The cause is None (it has no backup) or Unknown (firebreak cannot determine whether it has one).";
-    /// End of each database's recovery window.
     DatabaseRestorable => "firebreak_database_restorable_timestamp_seconds", MetricKind::ByLeader, ["namespace", "database"],
         "Latest Unix time that a database is known to be restorable to from its log archive, or that of its last backup once the archive fails. Absent if a working archive reports no time.";
-    /// Time of each database's last restore drill that passed.
     DatabaseRestoreTest => "firebreak_database_restore_test_timestamp_seconds", MetricKind::ByLeader, ["namespace", "database"],
         "Unix time at which a restore drill of a database last passed. Absent if none has.";
-    /// Consecutive failed deliveries of each NotificationRoute.
     NotificationFailures => "firebreak_notification_failures", MetricKind::ByLeader, ["route"],
         "Number of consecutive failed deliveries of a NotificationRoute.";
-
-    // A new family goes here.
-    @added
     DatabaseRisk => "firebreak_database_risk", MetricKind::ByLeader,
         ["namespace", "database", "reason", "severity", "accepted"],
         "1 for each finding of firebreak risks, up to the worst 10,000. Absent while the cluster state is unavailable.";

@@ -1,11 +1,4 @@
-//! Exposition formats: the Prometheus text format, and OpenMetrics, which differs only in counter
-//! names, bucket bounds and the EOF marker.
-
-use std::fmt::Write as _;
-
-use prometheus::TEXT_FORMAT;
-
-use super::exemplars::Exemplars;
+//! Chooses between the Prometheus text format and OpenMetrics, which also has exemplars.
 
 /// Metrics exposition format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,52 +25,10 @@ impl ExpositionFormat {
     #[must_use]
     pub fn content_type(self) -> &'static str {
         match self {
-            Self::Classic => TEXT_FORMAT,
+            Self::Classic => "text/plain; version=0.0.4",
             Self::Open => "application/openmetrics-text; version=1.0.0; charset=utf-8",
         }
     }
-}
-
-/// Converts the Prometheus text format to OpenMetrics and appends exemplars to buckets.
-pub(super) fn to_openmetrics(exposition: &str, exemplars: &Exemplars) -> String {
-    let mut text = String::with_capacity(exposition.len() + exposition.len() / 16);
-    for line in exposition.lines() {
-        // Writing to a `String` cannot fail.
-        let _ = match (split_metadata(line), split_bucket(line)) {
-            (Some((keyword, name, rest)), _) => {
-                let name = name.strip_suffix("_total").unwrap_or(name);
-                writeln!(text, "# {keyword} {name} {rest}")
-            }
-            (None, Some((series, bound, after))) => {
-                let is_integer = bound.bytes().all(|it| it.is_ascii_digit());
-                let point = if is_integer { ".0" } else { "" };
-                let exemplar = exemplars.suffix(series, bound);
-                writeln!(text, "{series}le=\"{bound}{point}{after}{exemplar}")
-            }
-            (None, None) => writeln!(text, "{line}"),
-        };
-    }
-    text.push_str("# EOF\n");
-    text
-}
-
-/// Splits a `# HELP` or `# TYPE` line into keyword, family name and remainder. OpenMetrics omits
-/// `_total` from the family name of a counter.
-fn split_metadata(line: &str) -> Option<(&str, &str, &str)> {
-    let (keyword, rest) = line.strip_prefix("# ")?.split_once(' ')?;
-    let (name, rest) = rest.split_once(' ')?;
-    Some((keyword, name, rest))
-}
-
-/// Splits a bucket line into series, upper bound and remainder. OpenMetrics requires a decimal
-/// point in the bound.
-fn split_bucket(line: &str) -> Option<(&str, &str, &str)> {
-    // `le` is the last label. Earlier label values may contain anything.
-    let (series, rest) = line.rsplit_once("le=\"")?;
-    let length = rest.find('"')?;
-    let (bound, after) = rest.split_at_checked(length)?;
-    let is_bucket = !bound.is_empty() && after.starts_with("\"} ") && series.ends_with(['{', ',']);
-    is_bucket.then_some((series, bound, after))
 }
 
 #[cfg(test)]
@@ -104,49 +55,59 @@ mod tests {
     }
 
     #[test]
-    fn counters_buckets_and_eof_follow_openmetrics() {
-        let exposition = "\
-# HELP a_total How often.
-# TYPE a_total counter
-a_total{why=\"le=\\\"5\\\"\"} 2
-# HELP b_seconds How long.
-# TYPE b_seconds histogram
-b_seconds_bucket{x=\"y\",le=\"0.5\"} 0
-b_seconds_bucket{x=\"y\",le=\"300\"} 1
-b_seconds_bucket{x=\"y\",le=\"+Inf\"} 1
-";
-        let expected = "\
-# HELP a How often.
-# TYPE a counter
-a_total{why=\"le=\\\"5\\\"\"} 2
-# HELP b_seconds How long.
-# TYPE b_seconds histogram
-b_seconds_bucket{x=\"y\",le=\"0.5\"} 0
-b_seconds_bucket{x=\"y\",le=\"300.0\"} 1
-b_seconds_bucket{x=\"y\",le=\"+Inf\"} 1
-# EOF
-";
-        assert_eq!(to_openmetrics(exposition, &Exemplars::default()), expected);
+    fn counters_buckets_and_eof_follow_each_format() {
+        let metrics = Metrics::default();
+        metrics.count(Family::Exempted, &["le=\"5\"\n"]);
+        metrics.observe(Family::AbortTime, &[], Duration::from_secs(200));
+        let counter = r#"firebreak_exemption_uses_total{exemption="le=\"5\"\n"} 1"#;
+        let last_bucket = r#"firebreak_abort_latency_seconds_bucket{le="+Inf"} 1"#;
+
+        let classic = metrics.encode_as(ExpositionFormat::Classic);
+        for expected in [
+            "# TYPE firebreak_exemption_uses_total counter",
+            counter,
+            r#"firebreak_abort_latency_seconds_bucket{le="300"} 1"#,
+            last_bucket,
+        ] {
+            assert!(classic.lines().any(|line| line == expected), "{expected}:\n{classic}");
+        }
+        assert!(!classic.contains("# EOF"), "{classic}");
+
+        let open = metrics.encode_as(ExpositionFormat::Open);
+        for expected in [
+            "# TYPE firebreak_exemption_uses counter",
+            counter,
+            r#"firebreak_abort_latency_seconds_bucket{le="300.0"} 1"#,
+            last_bucket,
+        ] {
+            assert!(open.lines().any(|line| line == expected), "{expected}:\n{open}");
+        }
+        assert!(open.ends_with("\n# EOF\n"), "{open}");
     }
 
     #[test]
     fn bucket_has_newest_trace_as_exemplar() {
         let metrics = Metrics::default();
-        for (millis, trace) in [(3, "old"), (4, "new"), (2000, "slow")] {
+        for (millis, trace) in [(3, Some("old")), (4, Some("new")), (5, None), (2000, Some("slow"))]
+        {
             let elapsed = Duration::from_millis(millis);
-            metrics.observe(Family::Answers, &["validate"], elapsed);
-            metrics.add_exemplar(Family::Answers, &["validate"], elapsed, trace);
+            metrics.observe_traced(
+                Family::Answers,
+                &["validate"],
+                elapsed,
+                trace.map(str::to_owned),
+            );
         }
         let exposition = metrics.encode_as(ExpositionFormat::Open);
         let exemplar_of = |bound: &str| {
             let family = "firebreak_admission_duration_seconds_bucket";
-            let series = format!("{family}{{webhook=\"validate\",le=\"{bound}\"}} ");
+            let series = format!("{family}{{le=\"{bound}\",webhook=\"validate\"}} ");
             let mut lines = exposition.lines();
-            let line = lines.find_map(|it| it.strip_prefix(&series)).unwrap();
+            let line = lines.find_map(|line| line.strip_prefix(&series)).unwrap();
             line.split(' ').skip(1).take(3).collect::<Vec<_>>().join(" ")
         };
         assert_eq!(exemplar_of("0.005"), "# {trace_id=\"new\"} 0.004");
-        assert_eq!(exemplar_of("+Inf"), "# {trace_id=\"slow\"} 2");
+        assert_eq!(exemplar_of("+Inf"), "# {trace_id=\"slow\"} 2.0");
         assert_eq!(exemplar_of("0.01"), "");
         assert!(!metrics.encode().contains("trace_id"));
     }

@@ -236,7 +236,7 @@ fn kubectl_name_quotes_shell_characters() {
     for (name, expected) in [
         ("a.b-1", "pod/a.b-1 -n db"),
         ("a b;$c", "'pod/a b;$c' -n db"),
-        ("it's", r"'pod/it'\''s' -n db"),
+        ("it's", r#""pod/it's" -n db"#),
     ] {
         assert_eq!(kubectl_name(object(&super::pod(name)).reference()), expected);
     }

@@ -3,25 +3,18 @@
 
 use std::time::Duration;
 
-use bytes::Bytes;
 use http::{Method, Request, StatusCode, Uri};
-use http_body_util::{BodyExt as _, Collected, Full, Limited};
-use hyper_rustls::{HttpsConnector, HttpsConnectorBuilder};
-use hyper_util::client::legacy::Client;
-use hyper_util::client::legacy::connect::HttpConnector;
-use hyper_util::rt::TokioExecutor;
 use rusty_s3::{Bucket, Credentials, S3Action as _, UrlStyle};
 use tokio::time::timeout;
 
 use crate::api::backup_defaults::S3Spec;
 use crate::cluster::tls;
+use crate::cluster::tls::http_client::HttpClient;
 
 /// Timeout of one request.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(10);
 /// Validity of a presigned URL.
 const SIGNATURE_TTL: Duration = Duration::from_mins(5);
-/// Maximum size of a response body to read, in bytes.
-const MAX_RESPONSE_BYTES: usize = 16 << 10;
 
 /// Content of the probe object.
 const PROBE_BODY: &str = "written by firebreak to see whether it can be, and deleted at once\n";
@@ -88,17 +81,13 @@ fn probe_key(spec: &S3Spec, name: &str) -> String {
     format!("{}/probe", path.trim_matches('/'))
 }
 
-type HttpClient = Client<HttpsConnector<HttpConnector>, Full<Bytes>>;
-
 fn client(verify_tls: bool, ca: Option<&str>) -> Result<HttpClient, BucketError> {
     let tls = match ca.filter(|_| verify_tls) {
         Some(ca) => tls::client_config_with_ca(ca),
         None => tls::public_client_config(verify_tls),
     };
     let tls = tls.map_err(|error| bucket_error("Invalid", error.to_string()))?;
-    let connector =
-        HttpsConnectorBuilder::new().with_tls_config(tls).https_or_http().enable_http1().build();
-    Ok(Client::builder(TokioExecutor::new()).build(connector))
+    HttpClient::new(tls, None).map_err(|message| bucket_error("Invalid", message))
 }
 
 async fn send(
@@ -107,25 +96,17 @@ async fn send(
     url: &str,
     rejection_reason: &'static str,
 ) -> Result<(), BucketError> {
+    let uri = Uri::try_from(url).map_err(|error| bucket_error("Invalid", error.to_string()))?;
+    let advice = connection_advice(&uri);
+
     let body = if method == Method::PUT { PROBE_BODY } else { "" };
-    let request = Request::builder()
-        .method(&method)
-        .uri(url)
-        .body(Full::from(body))
-        .map_err(|error| bucket_error("Invalid", error.to_string()))?;
-    let advice = connection_advice(request.uri());
-    let exchange = async {
-        let response = client.request(request).await.map_err(|error| error_chain(&error))?;
-        let status = response.status();
-        let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES).collect().await;
-        let body = body.map(Collected::to_bytes).unwrap_or_default();
-        Ok::<_, String>((status, body))
-    };
+    let exchange = client.send(Request::builder().method(&method).uri(uri), body.into());
     let timed_out = |_| Err(format!("no response within {}s", REQUEST_TIMEOUT.as_secs()));
     match timeout(REQUEST_TIMEOUT, exchange).await.unwrap_or_else(timed_out) {
-        Ok((status, _)) if status.is_success() => Ok(()),
-        Ok((status, body)) => {
-            Err(bucket_error(rejection_reason, describe_rejection(&method, status, &body)))
+        Ok(response) if response.status.is_success() => Ok(()),
+        Ok(response) => {
+            let message = describe_rejection(&method, response.status, &response.body);
+            Err(bucket_error(rejection_reason, message))
         }
         Err(message) => Err(bucket_error("NoAnswer", format!("{message}; {advice}"))),
     }
@@ -153,17 +134,6 @@ fn describe_rejection(method: &Method, status: StatusCode, body: &[u8]) -> Strin
         Some(code) => format!("{method}: {status}, {code}"),
         None => format!("{method}: {status}"),
     }
-}
-
-/// Formats an error with its causes. The result does not include the request.
-fn error_chain(error: &dyn std::error::Error) -> String {
-    let mut message = error.to_string();
-    let mut source = error.source();
-    while let Some(cause) = source {
-        message = format!("{message}: {cause}");
-        source = cause.source();
-    }
-    message
 }
 
 fn bucket_error(reason: &'static str, message: String) -> BucketError {

@@ -8,8 +8,8 @@ use kube::Client;
 use crate::api::notification::{Notification, NotificationEvent};
 use crate::base::object::Object;
 use crate::cluster::k8s::events::OnceEmitter;
+use crate::cluster::telemetry::metrics::Family;
 use crate::cluster::telemetry::metrics::metrics;
-use crate::cluster::telemetry::metrics::table::AddedFamily;
 use crate::server::controller::notify::Announcements;
 
 /// The API server keeps an Event for an hour, so one that still holds is emitted again.
@@ -50,6 +50,6 @@ impl PendingReporter {
             let label = format!("{} {}/{}", reference.kind, reference.namespace, reference.name);
             series.push(vec![reference.namespace.clone(), label]);
         }
-        metrics().replace_by_name(AddedFamily::BackupsPending.name(), &series);
+        metrics().replace_with_ones(Family::BackupsPending, &series);
     }
 }

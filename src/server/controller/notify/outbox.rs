@@ -9,6 +9,7 @@ use super::events::MAX_AGE;
 use super::request::DeliveryError;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::notification::{Notification, NotificationRouteStatus};
+use crate::base::backoff::exponential_delay;
 
 const MAX_PENDING: usize = 100;
 /// Maximum number of remembered IDs. Further events wait until others have ended.
@@ -55,8 +56,8 @@ impl NotificationRouteStatus {
             self.pending.retain(|it| it.id != id);
             self.dropped += 1;
         }
-        let backoff = FIRST_RETRY.saturating_mul(2_u32.saturating_pow(self.failures));
-        let backoff = backoff.min(MAX_RETRY).mul_f64(1.0 + fastrand::f64() / 4.0);
+        let backoff = exponential_delay(FIRST_RETRY, MAX_RETRY, self.failures);
+        let backoff = backoff.mul_f64(1.0 + fastrand::f64() / 4.0);
         let delay = backoff.max(error.retry_after.unwrap_or_default().min(MAX_AGE));
         self.retry_at = now.checked_add(delay).ok().map(Rfc3339Time);
         self.failures = self.failures.saturating_add(1);

@@ -15,8 +15,8 @@ use crate::api::common::values::Rfc3339Time;
 use crate::api::history::{HistoryPage, ReportedRun};
 use crate::api::notification::{Notification, NotificationEvent};
 use crate::cluster::k8s::dynamic::{ApiError, with_timeout};
+use crate::cluster::telemetry::metrics::Family;
 use crate::cluster::telemetry::metrics::metrics;
-use crate::cluster::telemetry::metrics::table::AddedFamily;
 use crate::model::inventory::Inventory;
 use crate::risk::{Finding, Level, Limits, Reason, Severity, assess_each, linked_copies};
 
@@ -96,7 +96,7 @@ impl RiskMonitor {
         let now = (notifier.now)();
         let inventory = notifier.views.view(now).inventory;
         if inventory.unavailable().is_some() {
-            return metrics().replace_by_name(AddedFamily::DatabaseRisk.name(), &[]);
+            return metrics().replace_with_ones(Family::DatabaseRisk, &[]);
         }
         let shared = Arc::clone(&inventory);
         // A large cluster takes long enough to delay admission requests on this thread.
@@ -115,7 +115,7 @@ impl RiskMonitor {
         });
         match assessed.await {
             Ok((findings, series)) => {
-                metrics().replace_by_name(AddedFamily::DatabaseRisk.name(), &series);
+                metrics().replace_with_ones(Family::DatabaseRisk, &series);
                 self.remember(&findings, &inventory, now);
             }
             Err(error) => tracing::error!(%error, "failed to assess risks"),

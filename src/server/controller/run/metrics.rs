@@ -19,7 +19,7 @@ use crate::cluster::telemetry::metrics::gauges::{
 };
 use crate::cluster::telemetry::metrics::runs::{RunStatusChange, change_samples, tick_samples};
 use crate::cluster::telemetry::metrics::{
-    AddedFamily, ExperimentLabels, Family, Sample, gauges, metrics, zero_init,
+    ExperimentLabels, Family, Sample, gauges, metrics, zero_init,
 };
 use crate::cluster::telemetry::traces;
 use crate::model::assessment::Assessment;
@@ -50,7 +50,7 @@ pub(super) fn record_transition(run: &StoredRun, after: &ExperimentRunStatus) {
     });
     // Only a failure adds a series with the name of a pod, so their number stays small.
     for pod in after.pinned.iter().flatten().filter(|_| is_missed) {
-        metrics().count(AddedFamily::MissedTargets, &[&pod.namespace, &pod.name, &labels.fault]);
+        metrics().count(Family::MissedTargets, &[&pod.namespace, &pod.name, &labels.fault]);
     }
 }
 

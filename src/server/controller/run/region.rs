@@ -7,13 +7,13 @@ use super::{ReplicaRole, Scheduler};
 use crate::api::experiment::status::{CheckOutcome, RunPhase};
 use crate::cluster::k8s::run_target;
 use crate::cluster::k8s::stored_runs::LoadedRun;
-use crate::cluster::telemetry::metrics::{AddedFamily, metrics};
+use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::model::inventory::{Group, Inventory};
 use crate::run::observed::{Check, Observation, Observed};
 use crate::run::region::{self, REGION_LABEL};
 
-const FAMILIES: [AddedFamily; 3] =
-    [AddedFamily::RegionIsolated, AddedFamily::RegionPromoted, AddedFamily::RegionRedirected];
+const FAMILIES: [Family; 3] =
+    [Family::RegionIsolated, Family::RegionPromoted, Family::RegionRedirected];
 
 /// The labels of a drill's series in each of the [`FAMILIES`], if it has one.
 type Series = [Option<Vec<String>>; 3];
@@ -46,7 +46,7 @@ impl RegionGauges {
         for (index, family) in FAMILIES.into_iter().enumerate() {
             let labels: Vec<_> =
                 drills.values().filter_map(|series| series[index].clone()).collect();
-            metrics().replace_by_name(family.name(), &labels);
+            metrics().replace_with_ones(family, &labels);
         }
     }
 }

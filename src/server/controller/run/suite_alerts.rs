@@ -10,8 +10,8 @@ use crate::api::notification::Notification;
 use crate::api::notification::NotificationEvent::ScheduleStopped;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
+use crate::cluster::telemetry::metrics::Family;
 use crate::cluster::telemetry::metrics::metrics;
-use crate::cluster::telemetry::metrics::table::AddedFamily;
 use crate::run::suite::plan::SUSPENDED;
 use crate::server::controller::notify::Announcements;
 
@@ -76,5 +76,5 @@ pub(super) fn export(suites: &[Arc<Object>]) {
             ]
         }));
     }
-    metrics().replace_by_name(AddedFamily::SuiteDatabase.name(), &series);
+    metrics().replace_with_ones(Family::SuiteDatabase, &series);
 }

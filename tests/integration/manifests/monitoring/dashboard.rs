@@ -454,8 +454,8 @@ fn is_nan(series: &Value) -> bool {
 #[ignore = "needs promtool"]
 fn promtool_accepts_the_metrics_exposition() {
     let metrics = Metrics::default();
-    for row in FAMILIES {
-        metrics.replace_by_name(row.name, &[row.labels.iter().map(ToString::to_string).collect()]);
+    for (family, row) in Family::ALL.iter().zip(FAMILIES) {
+        metrics.set(*family, row.labels, 1.0);
     }
     let exposition = metrics.encode();
     assert!(FAMILIES.iter().all(|it| exposition.contains(it.name)));
