@@ -1,4 +1,4 @@
-//! The integration tests: one binary, with one module for each area and one for the quick tier.
+//! The integration tests: one binary, with one module for each area.
 
 #![allow(
     clippy::unwrap_used,
@@ -9,10 +9,9 @@
 #![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
 #![allow(clippy::disallowed_fields, reason = "tests check the facts that were read of a database")]
 
+#[allow(dead_code, reason = "some helpers serve only the quick tests")]
 #[path = "../support/mod.rs"]
 mod support;
-#[path = "../quick/mod.rs"]
-mod quick;
 
 mod base;
 mod api;

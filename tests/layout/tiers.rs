@@ -78,14 +78,14 @@ fn every_test_file_is_declared_by_its_directory() {
 }
 
 #[test]
-fn only_helpers_and_the_whole_quick_tier_are_included_by_path() {
+fn only_helpers_are_included_by_path() {
     let attribute = Regex::new(r#"(?m)^\s*#\[path = "(.*)"\]"#).unwrap();
     let project = root().canonicalize().unwrap();
     let is_allowed = |file: &ProjectFile, path: &str| {
         let included = root().join(file.dir()).join(path).canonicalize().unwrap();
         let included = included.strip_prefix(&project).unwrap();
         // A fuzz target may include a private module of the product.
-        ["tests/support", "tests/quick/mod.rs", "src"].iter().any(|it| included.starts_with(it))
+        ["tests/support", "src"].iter().any(|it| included.starts_with(it))
     };
     let mut count = 0;
     for file in rust_sources("tests") {

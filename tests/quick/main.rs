@@ -10,23 +10,35 @@
 )]
 #![allow(clippy::disallowed_methods, reason = "tests read files and run the binary")]
 #![allow(clippy::disallowed_fields, reason = "tests check the facts that were read of a database")]
-#![allow(dead_code, reason = "the shared modules have helpers for the other integration tests")]
 
+#[allow(dead_code, unused_imports, reason = "some helpers serve only the integration tests")]
 #[path = "../support"]
 mod support {
-    pub(crate) mod api_server;
     pub(crate) mod command;
-    pub(crate) mod fake_cluster;
+    pub(crate) mod examples;
+    pub(crate) mod fake_api;
+    pub(crate) mod injection;
     pub(crate) mod mangle;
+    pub(crate) mod objects;
     pub(crate) mod render;
+    pub(crate) mod run_cluster;
+    pub(crate) mod seeds;
     pub(crate) mod shop;
     pub(crate) mod source;
+    pub(crate) mod spec;
+    pub(crate) mod systems;
     pub(crate) mod tls_client;
+    pub(crate) mod topology;
     pub(crate) mod upstream;
+    pub(crate) mod upstream_crds;
+    pub(crate) mod world;
 }
 
-// The tests have the same paths here as among the integration tests.
-#[path = "mod.rs"]
-mod quick;
-// These wait on the real clock and have no random cases, so a second run would add nothing.
+mod base;
+mod chaos;
+mod model;
+mod guard;
+mod backup;
+mod risk;
 mod server;
+mod cli;

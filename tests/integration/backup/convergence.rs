@@ -6,8 +6,9 @@ use firebreak::base::request::Operation;
 use serde_json::{Value, json};
 
 use crate::backup::lifecycle::{KINDS, manifest};
-use crate::backup::properties::{DEFAULTS, OPERATORS, creation, objects, spec_schema, world};
-use crate::quick::backup::spec::{World, inject_checked, object};
+use crate::backup::properties::{DEFAULTS, OPERATORS, creation, lookup, objects, spec_schema};
+use crate::support::injection::{Lookup, inject_checked};
+use crate::support::objects::object;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Step {
@@ -29,7 +30,7 @@ struct Simulation {
     /// Fields of the spec of the defaults.
     settings: Value,
     defaults: Defaults,
-    world: World,
+    lookup: Lookup,
     stored: Option<Value>,
     is_up: bool,
 }
@@ -37,19 +38,19 @@ struct Simulation {
 impl Simulation {
     fn new(kind: &'static str, settings: &Value) -> Self {
         let (_, _, file) = OPERATORS.iter().find(|(_, known, _)| *known == kind).unwrap();
-        let mut world = world();
-        world.objects.retain(|object| !object.is("", "Secret"));
+        let mut lookup = lookup();
+        lookup.world = lookup.world.without("Secret", "");
         // The injection looks for the Secret that the ObjectStore names.
-        let mut store = world.objects.pop().unwrap().value().clone();
+        let mut store = lookup.world.objects.pop().unwrap();
         store["spec"]["configuration"]["s3Credentials"] =
             json!({"accessKeyId": {"name": "keys", "key": "AWS_ACCESS_KEY_ID"}});
-        world.objects.push(object(store));
+        lookup.world.objects.push(store);
         Self {
             kind,
             schema: Schema::new(spec_schema(kind, file).1),
             settings: settings.clone(),
             defaults: Defaults::default(),
-            world,
+            lookup,
             stored: None,
             is_up: true,
         }
@@ -65,7 +66,9 @@ impl Simulation {
                     json_patch::merge(&mut defaults["spec"], &self.settings);
                     self.defaults = Defaults::compile([&object(defaults)]).unwrap();
                 }
-                Step::CreateSecret => self.world.objects.push(world().objects.remove(0)),
+                Step::CreateSecret => {
+                    self.lookup.world.objects.push(lookup().world.objects.remove(0))
+                }
                 Step::Write => {
                     let mut sent = manifest(self.kind);
                     let stored = self.stored.as_ref();
@@ -86,7 +89,7 @@ impl Simulation {
             request.old_object = Some(object(stored));
         }
         let schema = has_schema.then_some(&self.schema);
-        let context = InjectionContext { schema, around: &self.world, operators: &[] };
+        let context = InjectionContext { schema, around: &self.lookup, operators: &[] };
         let injection = inject_checked(&request, &self.defaults, &context);
         let injected = injection.applied(&object(sent.clone())).unwrap();
         self.stored = Some(if self.is_up { injected } else { sent });
@@ -152,7 +155,7 @@ fn replacement_gets_its_backups_back_while_nothing_can_be_looked_up() {
         simulation.run(&STEPS[..3]);
         let before = simulation.stored.clone().unwrap();
         simulation.defaults = Defaults::default();
-        simulation.world = World::default();
+        simulation.lookup = Lookup::default();
         simulation.admit(manifest(kind), false);
         assert_eq!(simulation.stored.unwrap()["spec"], before["spec"], "{kind}");
     }

@@ -3,11 +3,11 @@
 
 use firebreak::backup::{ANNOTATION, InjectionContext, OPT_OUT, Schema};
 use firebreak::base::request::Operation;
-use firebreak::base::yaml;
 use serde_json::{Value, json};
 
-use crate::backup::properties::{OPERATORS, creation, defaults, kind_of, spec_schema, world};
-use crate::quick::backup::spec::{inject_checked, object};
+use crate::backup::properties::{OPERATORS, creation, defaults, kind_of, lookup, spec_schema};
+use crate::support::injection::inject_checked;
+use crate::support::objects::{merged, object, yaml_documents};
 
 const XTRADB: &str = "PerconaXtraDBCluster";
 const MYSQL: &str = "PerconaServerMySQL";
@@ -19,7 +19,7 @@ pub(crate) const KINDS: [&str; 7] =
     [XTRADB, MYSQL, MONGODB, "Cluster", PERCONA_PG, CRUNCHY, "InnoDBCluster"];
 
 fn parse(text: &str) -> Value {
-    yaml::read(text, yaml::MAX_DOCUMENT_BYTES).remove(0).unwrap().value
+    yaml_documents(text).remove(0)
 }
 
 pub(crate) fn manifest(kind: &str) -> Value {
@@ -34,7 +34,7 @@ fn admit(stored: Option<&Value>, sent: &Value) -> (Value, String) {
     let found = OPERATORS.iter().find(|(_, kind, _)| sent["kind"] == *kind);
     let (_, kind, spec_file) = found.unwrap();
     let schema = Schema::new(spec_schema(kind, spec_file).1);
-    let context = InjectionContext { schema: Some(&schema), around: &world(), operators: &[] };
+    let context = InjectionContext { schema: Some(&schema), around: &lookup(), operators: &[] };
     let mut request = creation(object(sent.clone()));
     if let Some(stored) = stored {
         request.operation = Operation::Update;
@@ -51,14 +51,8 @@ fn create(kind: &str) -> Value {
     stored
 }
 
-fn merged(database: &Value, patch: &Value) -> Value {
-    let mut merged = database.clone();
-    json_patch::merge(&mut merged, patch);
-    merged
-}
-
 fn patch(stored: &Value, patch: &Value) -> (Value, String) {
-    admit(Some(stored), &merged(stored, patch))
+    admit(Some(stored), &merged(stored.clone(), patch))
 }
 
 fn opt_out() -> Value {
@@ -69,18 +63,18 @@ fn opt_out() -> Value {
 fn as_released(stored: &Value) -> Value {
     let record = parse(stored["metadata"]["annotations"][ANNOTATION].as_str().unwrap());
     let record = json!({"added": record["added"], "generation": 1, "policy": "default"});
-    merged(stored, &json!({"metadata": {"annotations": {ANNOTATION: record.to_string()}}}))
+    merged(stored.clone(), &json!({"metadata": {"annotations": {ANNOTATION: record.to_string()}}}))
 }
 
 #[test]
 fn recreated_database_gets_a_new_path_and_an_existing_one_keeps_its_own() {
     for kind in KINDS {
         let first = create(kind);
-        let recreated = merged(&manifest(kind), &json!({"metadata": {"uid": "u-2"}}));
+        let recreated = merged(manifest(kind), &json!({"metadata": {"uid": "u-2"}}));
         assert_ne!(admit(None, &recreated).0["spec"], first["spec"], "{kind}");
         for stored in [as_released(&first), first] {
             // The API server assigns another UID than the one that the path was derived from.
-            let stored = merged(&stored, &json!({"metadata": {"uid": "u-2"}}));
+            let stored = merged(stored.clone(), &json!({"metadata": {"uid": "u-2"}}));
             assert_eq!(admit(Some(&stored), &recreated).0, stored, "{kind}");
             assert_eq!(admit(Some(&stored), &stored).0, stored, "{kind}");
         }
@@ -92,7 +86,7 @@ fn copy_of_an_injected_database_gets_a_new_path_or_a_warning() {
     let fields = json!({"f:metadata": {"f:annotations": {format!("f:{ANNOTATION}"): {}}}});
     let identity = json!({"metadata": {"uid": "u-2", "managedFields": [{"fieldsV1": fields}]}});
     for kind in KINDS {
-        let export = merged(&create(kind), &identity);
+        let export = merged(create(kind), &identity);
         let (copy, _) = admit(None, &export);
         assert_ne!(copy["spec"], export["spec"], "{kind}");
         assert_eq!(admit(Some(&copy), &export).0, copy, "{kind}");
@@ -114,15 +108,15 @@ fn opting_out_removes_everything_unless_the_operator_needs_it() {
                     "{warnings}"
                 );
             } else {
-                assert_eq!(after, merged(&manifest(kind), &opt_out()), "{kind}");
+                assert_eq!(after, merged(manifest(kind), &opt_out()), "{kind}");
                 assert!(warnings.contains("are removed"), "{warnings}");
             }
         }
     }
     let key = "postgres-operator.crunchydata.com/authorizeBackupRemoval";
-    let authorized = merged(&opt_out(), &json!({"metadata": {"annotations": {key: "true"}}}));
+    let authorized = merged(opt_out(), &json!({"metadata": {"annotations": {key: "true"}}}));
     let (after, _) = patch(&create(CRUNCHY), &authorized);
-    assert_eq!(after, merged(&manifest(CRUNCHY), &authorized));
+    assert_eq!(after, merged(manifest(CRUNCHY), &authorized));
 }
 
 #[test]
@@ -151,7 +145,7 @@ fn own_backups_replace_all_injected_settings() {
         let own = json!({"spec": parse(&own)});
         for stored in [create(kind), as_released(&create(kind))] {
             let (after, warnings) = patch(&stored, &own);
-            assert_eq!(after, merged(&manifest(kind), &own), "{kind}");
+            assert_eq!(after, merged(manifest(kind), &own), "{kind}");
             assert!(warnings.contains("are removed"), "{kind}: {warnings}");
         }
     }
@@ -167,7 +161,7 @@ fn update_that_moves_the_archive_gets_a_warning() {
     let in_tree = |path| {
         format!("backup: {{barmanObjectStore: {{destinationPath: {path}, serverName: one}}}}")
     };
-    let cluster = |spec: &str| merged(&manifest("Cluster"), &json!({"spec": parse(spec)}));
+    let cluster = |spec: &str| merged(manifest("Cluster"), &json!({"spec": parse(spec)}));
     for (before, after, warns) in [
         (plugin("a", "one"), plugin("a", "one"), false),
         (plugin("a", "one"), plugin("a", "two"), true),
@@ -189,11 +183,11 @@ fn archive_that_is_shared_or_added_late_gets_a_warning() {
     let cluster = |name: &str, path: &str| {
         let backup = json!({"barmanObjectStore": {"destinationPath": path, "serverName": "one"}});
         let patch = json!({"metadata": {"name": name}, "spec": {"instances": 2, "backup": backup}});
-        merged(&manifest("Cluster"), &patch)
+        merged(manifest("Cluster"), &patch)
     };
-    let mut world = world();
-    world.objects.push(object(cluster("first", "s3://a")));
-    let context = InjectionContext { schema: None, around: &world, operators: &[] };
+    let mut lookup = lookup();
+    lookup.world.objects.push(cluster("first", "s3://a"));
+    let context = InjectionContext { schema: None, around: &lookup, operators: &[] };
     let warnings = |stored: Option<Value>, sent: Value| {
         let mut request = creation(object(sent));
         request.operation = if stored.is_some() { Operation::Update } else { Operation::Create };
@@ -216,9 +210,9 @@ fn own_backups_keep_the_injected_fields_that_they_need() {
     );
     let (after, _) = patch(&create(MYSQL), &own);
     let needed = parse("spec: {backup: {enabled: true, image: x}}");
-    let expected = merged(&merged(&manifest(MYSQL), &own), &needed);
+    let expected = merged(merged(manifest(MYSQL), &own), &needed);
     assert_eq!(after["spec"], expected["spec"]);
-    let (replaced, _) = admit(Some(&after), &merged(&manifest(MYSQL), &own));
+    let (replaced, _) = admit(Some(&after), &merged(manifest(MYSQL), &own));
     assert_eq!(replaced, after);
 }
 
@@ -229,7 +223,7 @@ fn edited_settings_and_their_storage_are_never_removed() {
     );
     let stored = create(XTRADB);
     let (edited, warnings) = patch(&stored, &edit);
-    assert_eq!((&edited, warnings.as_str()), (&merged(&stored, &edit), ""));
+    assert_eq!((&edited, warnings.as_str()), (&merged(stored.clone(), &edit), ""));
     let expected = json!({"image": "x", "schedule": edit["spec"]["backup"]["schedule"],
         "storages": {"store": stored["spec"]["backup"]["storages"]["store"]}});
     assert_eq!(patch(&edited, &opt_out()).0["spec"]["backup"], expected);
@@ -245,7 +239,7 @@ fn chart_defaults_on_update_do_not_empty_injected_backups() {
     let chart =
         parse("spec: {backup: {image: own, pitr: {enabled: false}, storages: {}, schedule: []}}");
     let stored = as_released(&create(XTRADB));
-    let (after, warnings) = admit(Some(&stored), &merged(&manifest(XTRADB), &chart));
+    let (after, warnings) = admit(Some(&stored), &merged(manifest(XTRADB), &chart));
     for key in ["storages", "schedule"] {
         assert_eq!(after["spec"]["backup"][key], stored["spec"]["backup"][key]);
     }

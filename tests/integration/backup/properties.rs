@@ -17,14 +17,18 @@ use firebreak::base::request::{Operation, Request, User};
 use firebreak::base::yaml;
 use serde_json::{Map, Value, json};
 
-use crate::quick::backup::spec::{World, inject_checked, object, operators, render, schema};
-use crate::quick::guard::judge::spec::sections;
+use crate::support::injection::{
+    Lookup, inject_checked, operator_accounts, render_injection, schema_from_lines,
+};
+use crate::support::objects::object;
+use crate::support::spec::sections;
+use crate::support::world::World;
 use crate::support::{source, upstream};
 
 /// Returns the number of random databases per kind: a twentieth of `FIREBREAK_CASES`, 5,000 by
 /// default.
 fn cases() -> u64 {
-    crate::quick::guard::blast::worst_case::cases() / 20
+    crate::support::seeds::cases() / 20
 }
 
 /// For each operator: its upstream directory, its kind, and the spec file with its schema.
@@ -103,8 +107,8 @@ pub(crate) fn defaults() -> Defaults {
     Defaults::compile(&objects(DEFAULTS)).unwrap()
 }
 
-pub(crate) fn world() -> World {
-    World { objects: objects(CLUSTER_OBJECTS), unreached: false }
+pub(crate) fn lookup() -> Lookup {
+    Lookup::new(World::from_yaml(CLUSTER_OBJECTS))
 }
 
 pub(crate) fn kind_of(kind: &str) -> DatabaseKind {
@@ -213,8 +217,8 @@ impl SampleStats {
         versions: &[(String, Value)],
     ) -> Self {
         let defaults = defaults();
-        let operators = operators();
-        let world = world();
+        let operators = operator_accounts();
+        let lookup = lookup();
         let mut stats = Self::default();
         for sample in samples {
             stats.samples += 1;
@@ -224,7 +228,7 @@ impl SampleStats {
             let wrapped = Some(schema.clone()).filter(Value::is_object).map(Schema::new);
             let context = InjectionContext {
                 schema: wrapped.as_ref(),
-                around: &world,
+                around: &lookup,
                 operators: &operators,
             };
             let request = creation((*sample).clone());
@@ -366,28 +370,28 @@ impl Generator {
     }
 }
 
-/// A `World` that answers only the lookups enabled in `available`.
-struct PartialWorld<'w> {
-    world: &'w World,
+/// A `Lookup` that answers only the lookups enabled in `available`.
+struct PartialLookup<'w> {
+    lookup: &'w Lookup,
     available: [bool; 4],
 }
 
-impl ClusterLookup for PartialWorld<'_> {
+impl ClusterLookup for PartialLookup<'_> {
     fn namespace(&self, name: &str) -> Option<Object> {
-        self.world.namespace(name).filter(|_| self.available[0])
+        self.lookup.namespace(name).filter(|_| self.available[0])
     }
 
     fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
-        let all = self.world.objects(group, kind, namespace);
+        let all = self.lookup.objects(group, kind, namespace);
         all.filter(|_| self.available[1])
     }
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {
-        if self.available[2] { self.world.secret(namespace, name) } else { SecretState::Untold }
+        if self.available[2] { self.lookup.secret(namespace, name) } else { SecretState::Untold }
     }
 
     fn is_reachable(&self, defaults: &str) -> bool {
-        self.available[3] && self.world.is_reachable(defaults)
+        self.available[3] && self.lookup.is_reachable(defaults)
     }
 }
 
@@ -404,11 +408,11 @@ fn assert_failed_lookups_add_no_more(
     request: &Request,
     defaults: &Defaults,
     context: &InjectionContext<'_>,
-    world: &World,
+    lookup: &Lookup,
 ) {
     let full = added(&backup::inject(request, defaults, context));
     for bits in 0..16_u8 {
-        let lookup = PartialWorld { world, available: [1, 2, 4, 8].map(|bit| bits & bit != 0) };
+        let lookup = PartialLookup { lookup, available: [1, 2, 4, 8].map(|bit| bits & bit != 0) };
         let partial = InjectionContext { around: &lookup, ..*context };
         let subset = added(&inject_checked(request, defaults, &partial));
         assert!(
@@ -456,19 +460,19 @@ pub(crate) fn spec_schema(kind: &str, spec_file: &str) -> (String, Value) {
         fs::read_to_string(root().join(format!("tests/spec/backup/{spec_file}.md"))).unwrap();
     let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
     let block = blocks.into_iter().find(|it| it.info == "text schema").unwrap();
-    (api[0].to_owned(), schema(&text[block.range]).unwrap())
+    (api[0].to_owned(), schema_from_lines(&text[block.range]).unwrap())
 }
 
 /// Checks on random databases of one kind that injection only adds fields, is idempotent, and
 /// restores fields that an update drops. Returns the number of databases that were patched.
 fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usize {
     let defaults = defaults();
-    let operators = operators();
-    let world = world();
+    let operators = operator_accounts();
+    let lookup = lookup();
     let group = kind_of(kind).group;
     let wrapped = Schema::new(json_schema.clone());
     let context =
-        InjectionContext { schema: Some(&wrapped), around: &world, operators: &operators };
+        InjectionContext { schema: Some(&wrapped), around: &lookup, operators: &operators };
     let mut generator = Generator { random: fastrand::Rng::with_seed(7), budget: 0 };
     let mut injected = 0;
     for case in 0..cases() {
@@ -482,9 +486,14 @@ fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usi
             assert_update_matches_create(&request, &defaults, &context, &injection);
         }
         if case % 100 == 0 {
-            assert_failed_lookups_add_no_more(&request, &defaults, &context, &world);
+            assert_failed_lookups_add_no_more(&request, &defaults, &context, &lookup);
         }
-        assert_eq!(injection.patch.is_empty(), injection.left.is_some(), "{}", render(&injection));
+        assert_eq!(
+            injection.patch.is_empty(),
+            injection.left.is_some(),
+            "{}",
+            render_injection(&injection)
+        );
         if injection.patch.is_empty() {
             continue;
         }
@@ -498,7 +507,7 @@ fn check_random_databases(kind: &str, version: &str, json_schema: &Value) -> usi
             restored.applied(&before).as_ref(),
             Some(after.value()),
             "{}",
-            render(&restored)
+            render_injection(&restored)
         );
     }
     assert!(injected > 0 || kind == "MariaDB", "{kind}: no database had backups injected");

@@ -12,11 +12,11 @@ use firebreak::guard::policy::PolicySet;
 use firebreak::guard::policy::rules::{
     RuleInputs, SHAPES, VARIABLES, environment, evaluate_expression,
 };
-use firebreak::model::inventory::{Inventory, Origin, find_live};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
-use crate::quick::guard::judge::policies::example_cluster;
-use crate::quick::guard::judge::spec::objects;
+use crate::support::objects::{blast_radius_policy, object};
+use crate::support::world::World;
 
 /// Returns the parent type, name and example of every declared field and variable.
 fn declared() -> impl Iterator<Item = (&'static str, &'static str, &'static str)> {
@@ -58,8 +58,7 @@ const NOW: &str = "2026-11-24T12:00:00Z";
 
 /// Returns an inventory with as many fields populated as possible.
 fn world() -> Inventory {
-    let mut all = example_cluster();
-    all.extend(objects(
+    let drills = World::from_yaml(
         r#"
 - apiVersion: v1
   kind: Namespace
@@ -77,17 +76,13 @@ fn world() -> Inventory {
   metadata: {name: background-load, namespace: drills}
   spec: {action: pod-failure, mode: one, selector: {namespaces: [percona]}}
 "#,
-        "world",
-    ));
-    let inventory = Inventory::from_objects(&all, Origin::Recorded);
-    let live = find_live(&all, &inventory);
-    inventory.with_live(live)
+    );
+    World::new([World::example().objects, drills.objects].concat()).live_inventory()
 }
 
 /// Returns experiments that together populate every field.
 fn experiments() -> Vec<Object> {
-    objects(
-        r#"
+    World::from_yaml(r#"
 - apiVersion: chaos-mesh.org/v1alpha1
   kind: Schedule
   metadata: {name: drill-1, namespace: drills, labels: {team: sre}}
@@ -111,9 +106,7 @@ fn experiments() -> Vec<Object> {
     engineState: active
     chaosServiceAccount: litmus-admin
     experiments: [{name: node-drain, spec: {components: {env: [{name: TARGET_NODE, value: worker1}]}}}]
-"#,
-        "experiments",
-    )
+"#).to_objects()
 }
 
 fn request(object: &Object) -> Request {
@@ -214,9 +207,7 @@ fn assert_type(path: &str, kind: &str, value: &Value) {
 }
 
 fn policy(spec: &Value) -> Object {
-    let value = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "production"}, "spec": spec});
-    Object::new(value).unwrap()
+    object(blast_radius_policy("production", spec))
 }
 
 fn compile_errors(spec: &Value) -> String {
@@ -275,8 +266,7 @@ fn policy_lists_are_limited_to_64_entries() {
 
 #[test]
 fn rules_see_conditions_nodes_and_both_sides_of_a_partition() {
-    let all = objects(
-        r#"
+    let all = World::from_yaml(r#"
 - apiVersion: v1
   kind: Namespace
   metadata: {name: drills}
@@ -292,9 +282,7 @@ fn rules_see_conditions_nodes_and_both_sides_of_a_partition() {
     mode: one
     selector: {namespaces: [a]}
     target: {mode: all, selector: {namespaces: [b]}}
-"#,
-        "world",
-    );
+"#).to_objects();
     let world = Inventory::from_objects(&all, Origin::Recorded);
     let conditions = evaluate("namespaceObject.status.conditions", &all[2], &world).unwrap();
     assert_eq!(conditions, all[0].value()["status"]["conditions"]);

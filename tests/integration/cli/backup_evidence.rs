@@ -1,47 +1,43 @@
 //! Records that once made a backup count without cause, or hid one. The inputs are in
 //! `tests/data/backup-evidence`.
 
-use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::source::source;
+use crate::support::world::World;
 
 /// The objects of a case, which a test may change.
 #[derive(Clone)]
 struct Case {
-    objects: Vec<Value>,
+    world: World,
     now: &'static str,
 }
 
 impl Case {
     fn read(file: &str) -> Self {
-        let text = source(&format!("tests/data/backup-evidence/{file}.yaml")).text;
-        let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-        let objects = documents.map(|document| document.unwrap().value).collect();
-        Self { objects, now: "2026-11-24T10:00:00Z" }
+        let world = World::load(&format!("tests/data/backup-evidence/{file}.yaml"));
+        Self { world, now: "2026-11-24T10:00:00Z" }
     }
 
     /// Merges a patch into the last object of a kind.
     fn with(&self, kind: &str, patch: &Value) -> Self {
         let mut changed = self.clone();
-        let object = changed.objects.iter_mut().rfind(|object| object["kind"] == kind);
+        let object = changed.world.objects.iter_mut().rfind(|object| object["kind"] == kind);
         json_patch::merge(object.unwrap(), patch);
         changed
     }
 
     fn and(&self, object: Value) -> Self {
-        Self { objects: [self.objects.clone(), vec![object]].concat(), ..*self }
+        Self { world: self.world.clone().and(object), ..*self }
     }
 
     fn without(&self, kind: &str) -> Self {
-        let mut changed = self.clone();
-        changed.objects.retain(|object| object["kind"] != kind);
-        changed
+        Self { world: self.world.clone().without(kind, ""), ..*self }
     }
 
     fn run(&self, command: &str) -> CommandOutput {
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": self.objects});
+        let list = self.world.to_list();
         let kill =
             source("tests/data/backup-evidence/velero-restore-voids-other-backups/kill.yaml");
         let arguments: Vec<&str> = command.split(' ').chain(["--now", self.now]).collect();
@@ -131,7 +127,7 @@ fn first_backup_from_a_standby_counts_only_if_its_wal_is_known_to_be_archived() 
     late.with("Backup", &json!({"spec": {"target": "primary"}})).is_ok();
     late.with("Cluster", &json!({"metadata": {"generation": 1}})).is_ok();
     late.and(restore_test(&json!({"restoredAt": "2026-11-24T03:00:00Z", "run": "drill"}))).is_ok();
-    let first = late.objects.last().unwrap().clone();
+    let first = late.world.objects.last().unwrap().clone();
     let second =
         json!({"metadata": {"name": "second"}, "status": {"stoppedAt": "2026-11-24T04:00:00Z"}});
     let idle = late.and(first).with("Backup", &second);
@@ -187,7 +183,7 @@ fn each_backup_says_which_loss_it_would_outlive() {
             json!([[true, true, true], "Declared"]),
         ),
     ] {
-        assert_eq!(outlives(&case), expected, "{:#}", json!(case.objects));
+        assert_eq!(outlives(&case), expected, "{:#}", json!(case.world.objects));
     }
 }
 
@@ -203,7 +199,7 @@ fn finalizer_that_empties_the_bucket_loses_a_backup_with_its_namespace() {
             "metadata": {"name": "daily", "namespace": "shop"}, "spec": {"pxcCluster": "orders"},
             "status": {"state": "Succeeded", "completed": "2026-11-24T02:00:00Z"}}),
     ];
-    let kept = Case { objects, now: "2026-11-24T10:00:00Z" };
+    let kept = Case { world: World::new(objects), now: "2026-11-24T10:00:00Z" };
     let finalizer = json!({"metadata": {"finalizers": ["percona.com/delete-backup"]}});
     let emptied = kept.with("PerconaXtraDBClusterBackup", &finalizer);
     let lost_with = |case: &Case| {
@@ -225,7 +221,7 @@ fn store_in_the_cluster_may_share_a_node_that_was_not_read() {
         json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "orders-1", "namespace": "shop", "labels": labels},
             "spec": {"nodeName": "a"}, "status": {"phase": "Running"}}),
     ];
-    let unread = Case { objects, now: "2026-11-24T10:00:00Z" };
+    let unread = Case { world: World::new(objects), now: "2026-11-24T10:00:00Z" };
     let read = unread.and(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a"}}));
     for (case, expected) in [(unread, "node?"), (read, "cluster")] {
         let report = case.run("backups --world=in.json -ojson").json();

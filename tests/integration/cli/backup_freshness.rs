@@ -5,9 +5,10 @@ use std::fs;
 use serde_json::{Value, json};
 
 use crate::docs::report::assert_documented;
-use crate::quick::model::inventory::clusters::{recorded, to_objects};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::objects::{list_of, merged};
 use crate::support::source::{root, source};
+use crate::support::world::World;
 
 const PAGE: &str = "docs/reference/backups.md";
 const NOW: &str = "2026-11-21T10:00:00Z";
@@ -23,20 +24,15 @@ const PS: Operator = ["ps.percona.com/v1", "PerconaServerMySQL", "clusterName", 
 const PSMDB: Operator = ["psmdb.percona.com/v1", "PerconaServerMongoDB", "clusterName", "ready"];
 const PG: Operator = ["pgv2.percona.com/v2", "PerconaPGCluster", "pgCluster", "Succeeded"];
 
-fn object(api_version: &str, kind: &str, spec: &Value, status: &Value) -> Value {
+fn named_shop(api_version: &str, kind: &str, spec: &Value, status: &Value) -> Value {
     json!({"apiVersion": api_version, "kind": kind, "spec": spec, "status": status,
         "metadata": {"name": "shop", "namespace": "db", "uid": "u1"}})
 }
 
-fn with(mut object: Value, patch: &Value) -> Value {
-    json_patch::merge(&mut object, patch);
-    object
-}
-
 fn pod(labels: &Value, ready: &str) -> Value {
     let status = json!({"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]});
-    let pod = object("v1", "Pod", &json!({}), &status);
-    with(pod, &json!({"metadata": {"labels": labels}}))
+    let pod = named_shop("v1", "Pod", &json!({}), &status);
+    merged(pod, &json!({"metadata": {"labels": labels}}))
 }
 
 /// Returns a database with point-in-time recovery enabled, in the fields of all four operators.
@@ -48,16 +44,17 @@ fn percona([api_version, kind, ..]: Operator) -> Value {
     let spec = json!({"backup": backup, "replsets": [{"name": "rs0", "size": 1}],
         "backups": {"pgbackrest": {"repos": [{"name": "repo1", "schedules": {"full": "0 2 * * *"}}]}}});
     let status = json!({"state": "ready", "binlogServer": {"state": "ready"}});
-    object(api_version, kind, &spec, &status)
+    named_shop(api_version, kind, &spec, &status)
 }
 
 /// Returns a successful `Backup` or `Restore`.
 fn operation(operator: Operator, suffix: &str, created: &str, status: &Value) -> Value {
     let [api_version, kind, field, state] = operator;
     let kind = kind.replace("PGCluster", "PG");
-    let status = with(json!({"state": state}), status);
-    let object = object(api_version, &format!("{kind}{suffix}"), &json!({field: "shop"}), &status);
-    with(object, &json!({"metadata": {"name": created, "creationTimestamp": created}}))
+    let status = merged(json!({"state": state}), status);
+    let object =
+        named_shop(api_version, &format!("{kind}{suffix}"), &json!({field: "shop"}), &status);
+    merged(object, &json!({"metadata": {"name": created, "creationTimestamp": created}}))
 }
 
 fn backup(operator: Operator, completed: &str, restorable: Option<&str>) -> Value {
@@ -69,7 +66,7 @@ fn crunchy(status: &Value) -> Value {
     let spec = json!({"backups": {"pgbackrest": {"repos": [{"name": "repo1", "schedules": {"full": "0 2 * * *"}}]}}});
     let repos = json!({"repos": [{"name": "repo1", "stanzaCreated": true}]});
     let api_version = "postgres-operator.crunchydata.com/v1beta1";
-    object(api_version, "PostgresCluster", &spec, &json!({"pgbackrest": with(repos, status)}))
+    named_shop(api_version, "PostgresCluster", &spec, &json!({"pgbackrest": merged(repos, status)}))
 }
 
 /// Returns a StatefulSet without an operator, whose pod has these annotations.
@@ -78,21 +75,21 @@ fn plain(annotations: &Value) -> Vec<Value> {
     let owner =
         json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "shop", "controller": true});
     let metadata = json!({"metadata": {"annotations": annotations, "ownerReferences": [owner]}});
-    let member = with(pod(&json!({"firebreak.dev/database": "mysql"}), "True"), &metadata);
-    vec![object("apps/v1", "StatefulSet", &spec, &json!({})), member]
+    let member = merged(pod(&json!({"firebreak.dev/database": "mysql"}), "True"), &metadata);
+    vec![named_shop("apps/v1", "StatefulSet", &spec, &json!({})), member]
 }
 
 fn velero(kind: &str, spec: &Value, status: &Value) -> Value {
     let completed = json!({"phase": "Completed", "completionTimestamp": LAST_NIGHT});
-    let spec = with(json!({"includedNamespaces": ["db"]}), spec);
-    object("velero.io/v1", kind, &spec, &with(completed, status))
+    let spec = merged(json!({"includedNamespaces": ["db"]}), spec);
+    named_shop("velero.io/v1", kind, &spec, &merged(completed, status))
 }
 
 fn run(objects: &[Value], flags: &[&str]) -> CommandOutput {
     // Without any pod, the files would count as manifests.
-    let other = with(pod(&json!({}), "True"), &json!({"metadata": {"name": "web"}}));
+    let other = merged(pod(&json!({}), "True"), &json!({"metadata": {"name": "web"}}));
     let items = [objects, &[other]].concat();
-    let world = json!({"apiVersion": "v1", "kind": "List", "items": items});
+    let world = list_of(&items);
     let dir = TempDir::with(&[("world.json", &world.to_string())]);
     let command = ["backups", "--world", "world.json", "--now", NOW];
     dir.run(&[&command, flags].concat())
@@ -152,8 +149,13 @@ fn reported_restorable_time_must_be_recent() {
             "conditions": [{"type": "BinlogsArchived", "status": archived}]});
         let ran = json!({"lastScheduleTime": LAST_NIGHT});
         let world = [
-            object(api_version, "MariaDB", &spec, &status),
-            object(api_version, "PhysicalBackup", &json!({"mariaDbRef": {"name": "shop"}}), &ran),
+            named_shop(api_version, "MariaDB", &spec, &status),
+            named_shop(
+                api_version,
+                "PhysicalBackup",
+                &json!({"mariaDbRef": {"name": "shop"}}),
+                &ran,
+            ),
         ];
         assert_problem(&world, &["--require-point-in-time", "--allow-unknown"], expected);
     }
@@ -194,7 +196,7 @@ fn crunchy_job_that_succeeded_on_a_retry_counts() {
     let scheduled = json!({"scheduledBackups": [retried(LAST_NIGHT)]});
     assert_problem(&[crunchy(&scheduled)], &[], None);
     assert_problem(&[crunchy(&json!({"manualBackup": retried(LAST_NIGHT)}))], &[], None);
-    let restored = with(scheduled, &json!({"restore": retried(RECENTLY)}));
+    let restored = merged(scheduled, &json!({"restore": retried(RECENTLY)}));
     assert_problem(&[crunchy(&restored)], &[], Some("has no backup"));
 }
 
@@ -225,7 +227,7 @@ fn velero_copy(kind: &str, claim: &str) -> Value {
     let owner = json!({"kind": "Backup", "name": "shop", "controller": true});
     let metadata = json!({"name": claim, "namespace": "velero", "ownerReferences": [owner],
         "annotations": {"velero.io/pvc-name": claim}});
-    with(velero(kind, &spec, &json!({})), &json!({"metadata": metadata}))
+    merged(velero(kind, &spec, &json!({})), &json!({"metadata": metadata}))
 }
 
 #[test]
@@ -235,10 +237,10 @@ fn velero_backup_counts_only_with_each_data_volume() {
     let snapshots = |count: u8| json!({"csiVolumeSnapshotsCompleted": count});
     let data = velero_copy("PodVolumeBackup", "data-shop");
     let logs = velero_copy("DataUpload", "logs-shop");
-    let failed = with(logs.clone(), &json!({"status": {"phase": "Failed"}}));
-    let elsewhere = with(logs.clone(), &json!({"spec": {"sourceNamespace": "other"}}));
+    let failed = merged(logs.clone(), &json!({"status": {"phase": "Failed"}}));
+    let elsewhere = merged(logs.clone(), &json!({"spec": {"sourceNamespace": "other"}}));
     let earlier = json!([{"kind": "Backup", "name": "earlier", "controller": true}]);
-    let earlier = with(logs.clone(), &json!({"metadata": {"ownerReferences": earlier}}));
+    let earlier = merged(logs.clone(), &json!({"metadata": {"ownerReferences": earlier}}));
     for (spec, status, records, counts) in [
         (&none, &none, vec![], false),
         (&none, &json!({"volumeSnapshotsCompleted": 2}), vec![], true),
@@ -274,34 +276,34 @@ fn cnpg(spec: &Value) -> Vec<Value> {
     let labels = json!({"cnpg.io/cluster": "shop", "cnpg.io/podRole": "instance"});
     let volumes = json!([{"name": "pgdata", "persistentVolumeClaim": {"claimName": "data-shop"}}]);
     vec![
-        object("postgresql.cnpg.io/v1", "Cluster", spec, &status),
-        with(pod(&labels, "True"), &json!({"spec": {"volumes": volumes}})),
+        named_shop("postgresql.cnpg.io/v1", "Cluster", spec, &status),
+        merged(pod(&labels, "True"), &json!({"spec": {"volumes": volumes}})),
     ]
 }
 
 #[test]
 fn copy_by_another_tool_counts_as_a_full_backup_with_or_without_an_operator() {
-    let dump = object(
+    let dump = named_shop(
         "batch/v1",
         "CronJob",
         &json!({"schedule": "0 2 * * *"}),
         &json!({"lastSuccessfulTime": LAST_NIGHT}),
     );
     let dump =
-        with(dump, &json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "db/shop"}}}));
+        merged(dump, &json!({"metadata": {"annotations": {"firebreak.dev/backs-up": "db/shop"}}}));
     let copies = |claim: &str| {
         let source = json!({"source": {"persistentVolumeClaimName": claim}});
         let ready = json!({"readyToUse": true, "creationTime": LAST_NIGHT});
         let restic = json!({"paths": [format!("/data/{claim}")], "date": LAST_NIGHT});
         [
-            vec![object("snapshot.storage.k8s.io/v1", "VolumeSnapshot", &source, &ready)],
-            vec![object(
+            vec![named_shop("snapshot.storage.k8s.io/v1", "VolumeSnapshot", &source, &ready)],
+            vec![named_shop(
                 "volsync.backube/v1alpha1",
                 "ReplicationSource",
                 &json!({"sourcePVC": claim}),
                 &json!({"lastSyncTime": LAST_NIGHT}),
             )],
-            vec![object("k8up.io/v1", "Snapshot", &restic, &json!({}))],
+            vec![named_shop("k8up.io/v1", "Snapshot", &restic, &json!({}))],
             vec![velero("Backup", &json!({}), &json!({})), velero_copy("DataUpload", claim)],
         ]
     };
@@ -320,15 +322,20 @@ fn copy_by_another_tool_counts_as_a_full_backup_with_or_without_an_operator() {
 #[test]
 fn cloudnative_pg_backup_counts_only_with_wal_in_the_archive_in_use() {
     let backup = |status: Value| {
-        let status = with(json!({"phase": "completed", "stoppedAt": LAST_NIGHT}), &status);
-        object("postgresql.cnpg.io/v1", "Backup", &json!({"cluster": {"name": "shop"}}), &status)
+        let status = merged(json!({"phase": "completed", "stoppedAt": LAST_NIGHT}), &status);
+        named_shop(
+            "postgresql.cnpg.io/v1",
+            "Backup",
+            &json!({"cluster": {"name": "shop"}}),
+            &status,
+        )
     };
     let in_tree = |path: &str, server: &str| json!({"backup": {"barmanObjectStore": {"destinationPath": path, "serverName": server}}});
     let plugin = |server: &str| {
         let parameters = json!({"barmanObjectName": "shop", "serverName": server});
         json!({"plugins": [{"name": "barman", "isWALArchiver": true, "parameters": parameters}]})
     };
-    let store = object(
+    let store = named_shop(
         "barmancloud.cnpg.io/v1",
         "ObjectStore",
         &json!({"configuration": {"destinationPath": "s3://a/"}}),
@@ -367,7 +374,7 @@ fn crunchy_initial_backup_counts_and_one_in_a_former_repository_does_not() {
     let repo = json!({"name": "repo1", "stanzaCreated": true, "replicaCreateBackupComplete": true});
     let created = json!({"type": "PGBackRestReplicaCreate", "status": "True", "lastTransitionTime": RECENTLY});
     let initial =
-        with(crunchy(&json!({"repos": [repo]})), &json!({"status": {"conditions": [created]}}));
+        merged(crunchy(&json!({"repos": [repo]})), &json!({"status": {"conditions": [created]}}));
     assert_problem(&[initial], POINT_IN_TIME, None);
     for (repo, has_stanza, counts) in
         [("repo1", true, true), ("repo1", false, false), ("repo2", true, false)]
@@ -383,18 +390,18 @@ fn restore_into_a_scratch_database_leaves_the_source_alone() {
     let scratch = json!({"name": "scratch", "labels": {"firebreak.dev/restore-drill": "run"}});
     let restore = |state| {
         let restore = operation(PXC, "Restore", RECENTLY, &json!({"state": state}));
-        with(restore, &json!({"spec": {"pxcCluster": "scratch"}}))
+        merged(restore, &json!({"spec": {"pxcCluster": "scratch"}}))
     };
     let job = |status: Value| {
-        let job = object("batch/v1", "Job", &json!({}), &status);
+        let job = named_shop("batch/v1", "Job", &json!({}), &status);
         let annotations = json!({"annotations": {"firebreak.dev/restores": "db/shop"}});
-        with(job, &json!({"metadata": with(annotations, &scratch)}))
+        merged(job, &json!({"metadata": merged(annotations, &scratch)}))
     };
     let mapped = |phase| {
         let status = json!({"phase": phase, "completionTimestamp": RECENTLY});
         velero("Restore", &json!({"namespaceMapping": {"db": "scratch"}}), &status)
     };
-    let scratch_pxc = with(percona(PXC), &json!({"metadata": scratch}));
+    let scratch_pxc = merged(percona(PXC), &json!({"metadata": scratch}));
     let pxc = vec![percona(PXC), backup(PXC, LAST_NIGHT, None), scratch_pxc];
     let plain = plain(&json!({"firebreak.dev/last-backup-time": LAST_NIGHT}));
     let complete =
@@ -409,7 +416,7 @@ fn restore_into_a_scratch_database_leaves_the_source_alone() {
     ] {
         let world = [source.clone(), vec![restore]].concat();
         assert_problem(&world, &[], None);
-        let inventory = recorded(&to_objects(world));
+        let inventory = World::new(world).inventory();
         let sources = inventory.groups().filter(|(_, it)| it.name == "shop");
         let busy: Vec<_> =
             sources.filter_map(|(_, it)| Some(it.database.as_ref()?.busy.clone())).collect();
@@ -421,7 +428,7 @@ fn restore_into_a_scratch_database_leaves_the_source_alone() {
 fn recovery_window_starts_at_the_oldest_backup_without_a_later_gap() {
     let gap = json!({"status": {"conditions": [{"type": "PITRReady", "status": "False"}]}});
     for (patch, from) in [(json!({}), LAST_WEEK), (gap, LAST_NIGHT)] {
-        let older = with(backup(PXC, LAST_WEEK, None), &patch);
+        let older = merged(backup(PXC, LAST_WEEK, None), &patch);
         let world = [percona(PXC), older, backup(PXC, LAST_NIGHT, Some(RECENTLY))];
         let expected = json!({"state": "Open", "from": from, "until": RECENTLY});
         assert_eq!(report(&world, &[])["databases"][0]["recoveryWindow"], expected);
@@ -432,7 +439,7 @@ fn recovery_window_starts_at_the_oldest_backup_without_a_later_gap() {
 fn flags_set_the_limits_and_the_report_is_documented() {
     let spec = json!({"database": {"name": "shop", "uid": "u1"}, "restoredAt": LAST_WEEK,
         "run": "drill-1", "restoreSeconds": 42, "dataAgeSeconds": 300});
-    let test = object("firebreak.dev/v1alpha1", "RestoreTest", &spec, &json!({}));
+    let test = named_shop("firebreak.dev/v1alpha1", "RestoreTest", &spec, &json!({}));
     let world = [percona(PXC), backup(PXC, LAST_NIGHT, Some(RECENTLY)), test];
     assert_problem(&world, &["--max-backup-age=8h", "--max-test-age=8d"], None);
     assert_problem(&world, &["--max-backup-age=7h"], Some("BackupStale"));

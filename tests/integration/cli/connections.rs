@@ -17,11 +17,11 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpListener, TcpStream};
 use tokio_rustls::TlsAcceptor;
 
-use crate::cluster::watch::fake::cluster_of;
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::read_only::read_only_api;
 use crate::support::shop::{assert_output, kill_one};
 use crate::support::tls_client::TestCa;
+use crate::support::world::World;
 
 /// An HTTP proxy in front of the API server `api.test` and the OIDC issuer `idp.test`. It terminates
 /// TLS on their behalf, and records what clients send.
@@ -36,9 +36,7 @@ struct Network {
 
 impl Network {
     async fn start() -> Arc<Self> {
-        let config = cluster_of(&example_world()).listen().await;
-        let config: Value = serde_json::from_str(&config).unwrap();
-        let api = config["clusters"][0]["cluster"]["server"].as_str().unwrap();
+        let api = read_only_api(&World::example()).listen().await;
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
         let network = Arc::new(Self {
             ca: TestCa::new("network"),

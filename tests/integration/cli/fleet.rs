@@ -7,31 +7,34 @@ use std::process::Stdio;
 use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
-use crate::cluster::watch::fake::{FakeWatchApi, cluster_of};
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::examples::example_objects;
+use crate::support::fake_api::{Action, FakeApi};
+use crate::support::objects::{FIREBREAK, namespace, resource};
+use crate::support::read_only::read_only_api;
+use crate::support::world::World;
 
 /// The contexts `eu` and `us`, and `frozen`, which accepts connections and never responds.
 pub(super) struct Fleet {
     pub(super) dir: TempDir,
-    pub(super) us: FakeWatchApi,
+    pub(super) us: FakeApi,
     _frozen: TcpListener,
 }
 
 impl Fleet {
     pub(super) async fn start(eu: &[Object], us: &[Object]) -> Self {
-        let eu = cluster_of(eu);
-        let us = cluster_of(us);
+        let eu = read_only_api(&World::from_objects(eu));
+        let us = read_only_api(&World::from_objects(us));
         let frozen = TcpListener::bind("127.0.0.1:0").unwrap();
         let mut clusters = vec![
             json!({"name": "frozen", "cluster": {"server": format!("http://{}", frozen.local_addr().unwrap())}}),
         ];
         for (name, fake) in [("eu", &eu), ("us", &us)] {
             for kind in ["ExperimentRun", "SanctionedExperiment", "HistoryPage", "EmergencyStop"] {
-                fake.serve("firebreak.dev/v1alpha1", kind, &format!("{}s", kind.to_lowercase()));
+                fake.install_crd(FIREBREAK, kind);
             }
-            let config: Value = serde_json::from_str(&fake.listen().await).unwrap();
-            clusters.push(json!({"name": name, "cluster": config["clusters"][0]["cluster"]}));
+
+            clusters.push(json!({"name": name, "cluster": {"server": fake.listen().await}}));
         }
         let contexts =
             ["frozen", "eu", "us"].map(|name| json!({"name": name, "context": {"cluster": name}}));
@@ -40,7 +43,7 @@ impl Fleet {
     }
 
     async fn of_examples() -> Self {
-        Self::start(&example_world(), &example_world()).await
+        Self::start(&example_objects(), &example_objects()).await
     }
 
     pub(super) fn command(&self, line: &str) -> std::process::Command {
@@ -71,7 +74,7 @@ impl Fleet {
 pub(super) fn postgres(region: &str, name: &str, spec: &Value, system_id: &str) -> [Object; 4] {
     let ready = json!([{"type": "Ready", "status": "True"}]);
     [
-        json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}),
+        namespace("shop"),
         json!({"apiVersion": "v1", "kind": "Node", "status": {"conditions": ready},
             "metadata": {"name": "n1", "labels": {"topology.kubernetes.io/region": region}}}),
         json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "spec": spec,
@@ -85,15 +88,16 @@ pub(super) fn postgres(region: &str, name: &str, spec: &Value, system_id: &str) 
 
 #[tokio::test(flavor = "multi_thread")]
 async fn records_are_those_of_each_cluster_with_its_name() {
-    let fleet = Fleet::start(&example_world(), &postgres("us", "orders", &json!({}), "")).await;
+    let fleet = Fleet::start(&example_objects(), &postgres("us", "orders", &json!({}), "")).await;
     let at = "2026-11-21T09:00:00Z";
     let denial = json!({"first": at, "last": at, "count": 3, "kind": "PodChaos", "name": "kill",
         "user": "alice", "reasons": ["QuorumLost"], "policies": ["default"]});
-    fleet.us.put(
+    fleet.us.put(resource(
+        FIREBREAK,
         "HistoryPage",
         "denials",
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "HistoryPage", "spec": {"denials": [denial]}}),
-    );
+        &json!({"spec": {"denials": [denial]}}),
+    ));
     for (command, list, code) in [
         ("databases --now=2026-11-21T10:00:00Z", "databases", 0),
         ("backups --now=2026-11-21T10:00:00Z", "databases", 1),
@@ -127,7 +131,7 @@ async fn records_are_those_of_each_cluster_with_its_name() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn name_has_to_exist_in_only_one_cluster() {
-    let fleet = Fleet::start(&example_world(), &postgres("us", "orders", &json!({}), "")).await;
+    let fleet = Fleet::start(&example_objects(), &postgres("us", "orders", &json!({}), "")).await;
     fleet.prints("databases orders --contexts=eu,us", 0, &["\nus Primary: orders-1"]);
     fleet.prints(
         "databases order --contexts=eu,us",
@@ -179,9 +183,7 @@ async fn frozen_cluster_fails_every_command() {
 #[tokio::test(flavor = "multi_thread")]
 async fn refusing_and_unknown_contexts_are_shown_with_the_others() {
     let fleet = Fleet::of_examples().await;
-    fleet.us.configure_kind("Pod", |kind| {
-        kind.error = Some((403, "pods is forbidden".to_owned()));
-    });
+    fleet.us.on(|request| request.is_for("pods"), Action::fail(403, "pods is forbidden"));
     fleet.prints(
         "databases --contexts=frozn,us,eu",
         2,

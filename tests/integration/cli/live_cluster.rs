@@ -6,33 +6,36 @@ use firebreak::base::yaml;
 use firebreak::cli::inputs::examples;
 use serde_json::{Value, json};
 
-use crate::cluster::watch::fake::{FakeWatchApi, cluster_of};
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::examples::example_objects;
+use crate::support::fake_api::{Action, ClosedPort, FakeApi, LiveCluster, kubeconfig};
+use crate::support::objects::{FIREBREAK, blast_radius_policy};
+use crate::support::read_only::read_only_api;
 use crate::support::shop::{assert_output, kill_half, kill_one, pod_failure};
 use crate::support::source::root;
+use crate::support::world::World;
 
-/// A fake API server that listens on a socket, and a directory with its kubeconfig.
-struct LiveCluster {
-    fake: FakeWatchApi,
-    dir: TempDir,
-}
-
+/// Starts a cluster that may only be read, with two experiments in its directory.
 async fn start_cluster(objects: &[Object]) -> LiveCluster {
-    let fake = cluster_of(objects);
-    let config = fake.listen().await;
-    let dir = TempDir::with(&[("kubeconfig", &config), ("one.yaml", &kill_one())]);
-    dir.add("half.yaml", &kill_half());
-    LiveCluster { fake, dir }
+    let cluster = LiveCluster::start(read_only_api(&World::from_objects(objects))).await;
+    cluster.dir.add("one.yaml", &kill_one());
+    cluster.dir.add("half.yaml", &kill_half());
+    cluster
 }
 
 impl LiveCluster {
-    fn run(&self, arguments: &[&str]) -> CommandOutput {
-        self.dir.run(&[arguments, &LIVE_ARGS].concat())
-    }
-
     fn read_kubeconfig(&self) -> String {
         std::fs::read_to_string(self.dir.path().join("kubeconfig")).unwrap()
+    }
+
+    /// Adds a context for another server to the kubeconfig.
+    fn add_context(&self, name: &str, url: &str) {
+        let mut config = kubeconfig(&self.url);
+        let cluster = json!({"name": name, "cluster": {"server": url}});
+        config["clusters"].as_array_mut().unwrap().push(cluster);
+        let context = json!({"name": name, "context": {"cluster": name, "user": "me"}});
+        config["contexts"].as_array_mut().unwrap().push(context);
+        self.dir.add("kubeconfig", &config.to_string());
     }
 
     /// Returns the JSON report for every example directory except `world`.
@@ -81,19 +84,19 @@ fn ledger_objects() -> Vec<Object> {
     all.map(|value| Object::new(value).unwrap()).collect()
 }
 
-fn forbid(fake: &FakeWatchApi, kind: &str, resource: &str) {
+fn forbid(api: &FakeApi, resource: &'static str) {
     let message =
         format!("{resource} is forbidden: User \"me\" cannot list resource \"{resource}\"");
-    fake.configure_kind(kind, |it| it.error = Some((403, message)));
+    api.on(move |request| request.is_for(resource), Action::fail(403, &message));
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn live_and_recorded_clusters_give_the_same_verdicts() {
-    let cluster = start_cluster(&example_world()).await;
-    cluster.fake.set_page_size(7);
+    let cluster = start_cluster(&example_objects()).await;
+    cluster.configure(|settings| settings.page_size = 7);
     let live = cluster.verdicts(&LIVE_ARGS);
     assert_eq!(live, cluster.verdicts(&["--world", &example_world_path()]));
-    let requests = cluster.fake.take_requests();
+    let requests = cluster.take_uris();
     assert!(requests.iter().any(|it| it.contains("/pods?") && it.contains("continue=")));
     for uri in &requests {
         assert!(!uri.contains("secrets") && !uri.contains("watch="), "{uri}");
@@ -102,7 +105,7 @@ async fn live_and_recorded_clusters_give_the_same_verdicts() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn check_says_that_the_author_of_an_experiment_is_not_checked() {
-    let cluster = start_cluster(&example_world()).await;
+    let cluster = start_cluster(&example_objects()).await;
     let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
         "metadata": {"name": "kill", "namespace": "shop"},
         "spec": {"hypothesis": "it recovers", "workload": {"kind": "StatefulSet", "name": "db"}, "native": {"podDelete": {}}}});
@@ -115,8 +118,8 @@ async fn check_says_that_the_author_of_an_experiment_is_not_checked() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
-    let cluster = start_cluster(&example_world()).await;
-    cluster.fake.serve("litmuschaos.io/v1alpha1", "ChaosExperiment", "chaosexperiments");
+    let cluster = start_cluster(&example_objects()).await;
+    cluster.install_crd("litmuschaos.io/v1alpha1", "ChaosExperiment");
     let live = cluster.verdicts(&LIVE_ARGS);
     let output = cluster.run(&["snapshot", "-o", "world"]);
     assert_output(
@@ -133,7 +136,7 @@ async fn snapshot_gives_the_same_verdicts_as_the_cluster() {
     assert_eq!((stream.code, stream.err.as_str()), (Some(0), ""));
     cluster.dir.add("stream.yaml", &stream.out);
     assert_eq!(cluster.verdicts(&["--world", "stream.yaml"]), live);
-    for uri in cluster.fake.take_requests() {
+    for uri in cluster.take_uris() {
         assert!(!uri.contains("secrets"), "{uri}");
     }
 }
@@ -176,12 +179,12 @@ async fn cluster_policies_apply_unless_others_are_given() {
     let six = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
                metadata: {name: six}\nspec: {limits: {maxPods: 6}}\n";
     cluster.dir.add("six.yaml", six);
-    cluster.fake.take_requests();
+    cluster.take_uris();
     let given = cluster.run(&["check", "half.yaml", "--policy", "six.yaml"]);
     assert_output(&given, 0, &["policies: six (given)"]);
     let plan = cluster.run(&["plan", "half.yaml"]);
     assert_output(&plan, 0, &["hits 6 of 10"]);
-    let requests = cluster.fake.take_requests();
+    let requests = cluster.take_uris();
     assert!(!requests.iter().any(|it| it.contains("blastradiuspolicies")), "{requests:?}");
 }
 
@@ -232,7 +235,7 @@ async fn kubeconfig_can_be_a_pipe() {
 #[tokio::test(flavor = "multi_thread")]
 async fn forbidden_list_is_reported_and_fails_closed() {
     let cluster = start_cluster(&ledger_objects()).await;
-    forbid(&cluster.fake, "Node", "nodes");
+    forbid(&cluster, "nodes");
     let reason = "missing RBAC permission to list nodes: nodes is forbidden: User \"me\" cannot list \
      resource \"nodes\"";
     let warning = format!("firebreak: {reason}; verdicts assume the worst case for this kind\n");
@@ -247,8 +250,8 @@ async fn forbidden_list_is_reported_and_fails_closed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn audit_fails_if_a_chaos_kind_cannot_be_listed() {
     let cluster = start_cluster(&ledger_objects()).await;
-    cluster.fake.serve("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos");
-    forbid(&cluster.fake, "PodChaos", "podchaos");
+    cluster.install_crd("chaos-mesh.org/v1alpha1", "PodChaos");
+    forbid(&cluster, "podchaos");
     let expected = [
         "missing RBAC permission to list podchaos.chaos-mesh.org",
         "; objects of this kind were not judged",
@@ -259,7 +262,7 @@ async fn audit_fails_if_a_chaos_kind_cannot_be_listed() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unlistable_policies_fail_closed_unless_given() {
     let cluster = start_cluster(&ledger_objects()).await;
-    forbid(&cluster.fake, "BlastRadiusPolicy", "blastradiuspolicies");
+    forbid(&cluster, "blastradiuspolicies");
     let ended = cluster.run(&["check", "one.yaml"]);
     assert_output(
         &ended,
@@ -275,9 +278,9 @@ async fn unlistable_policies_fail_closed_unless_given() {
 #[tokio::test(flavor = "multi_thread")]
 async fn failed_list_is_retried_and_unserved_kind_is_ignored() {
     let cluster = start_cluster(&ledger_objects()).await;
-    cluster.fake.configure_kind("Pod", |kind| kind.failures = 2);
+    cluster.on_next(2, |request| request.is_for("pods"), Action::fail(500, "internal error"));
     assert_output(&cluster.run(&["check", "half.yaml"]), 1, &["MaxPodsExceeded"]);
-    cluster.fake.remove_kind("BlastRadiusPolicy");
+    cluster.uninstall_crd(FIREBREAK, "BlastRadiusPolicy");
     let shipped = cluster.run(&["check", "one.yaml"]);
     assert_output(&shipped, 0, &["(built-in default, because none was given)"]);
     assert_eq!(shipped.err, "");
@@ -286,13 +289,17 @@ async fn failed_list_is_retried_and_unserved_kind_is_ignored() {
 #[tokio::test(flavor = "multi_thread")]
 async fn read_as_is_independent_of_the_requesting_user() {
     let cluster = start_cluster(&ledger_objects()).await;
-    let only = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "only"}, "spec": {"accounts": {"allow": [{"users": ["jane"]}]}}});
+    let only = blast_radius_policy("only", &json!({"accounts": {"allow": [{"users": ["jane"]}]}}));
     cluster.dir.add("only.yaml", &only.to_string());
     let check = ["check", "one.yaml", "--as", "jane"];
     let read = ["--read-as", "auditor", "--read-as-group", "readers"];
     assert_eq!(cluster.run(&[&check[..], &read].concat()).code, Some(0));
-    assert_eq!(cluster.fake.callers(), ["auditor readers"]);
+    let requests = cluster.take_requests();
+    assert!(!requests.is_empty());
+    for request in requests {
+        assert_eq!(request.header("impersonate-user"), ["auditor"], "{}", request.uri);
+        assert_eq!(request.header("impersonate-group"), ["readers"], "{}", request.uri);
+    }
 }
 
 #[test]
@@ -324,6 +331,8 @@ async fn context_flag_selects_named_or_current_context() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unreachable_cluster_exits_2_without_a_verdict() {
     let cluster = start_cluster(&ledger_objects()).await;
+    let closed = ClosedPort::reserve();
+    cluster.add_context("away", &closed.url());
     let cases: &[(&[&str], &[&str])] = &[
         (
             &["--kubeconfig", "kubeconfig", "--context", "nowhere"],
@@ -354,7 +363,7 @@ async fn unreachable_cluster_exits_2_without_a_verdict() {
             assert_eq!(ended.out, "");
         }
     }
-    cluster.fake.set_down(true);
+    cluster.set_down(true);
     let down = cluster.run(&["snapshot"]);
     assert_output(&down, 2, &["no response from the API server", "503: the server is down"]);
     assert_eq!(down.out, "");
@@ -400,7 +409,7 @@ async fn backup_plan_covers_databases_of_a_live_cluster() {
     ];
     assert_output(&ended, 0, &expected);
     assert!(!ended.out.contains("assumed:"), "{}", ended.describe());
-    let requests = cluster.fake.take_requests();
+    let requests = cluster.take_uris();
     let secrets: Vec<_> = requests.iter().filter(|it| it.contains("secrets")).collect();
     assert_eq!(secrets, [SECRET_PATH]);
 }
@@ -424,7 +433,7 @@ async fn diff_uses_crds_and_defaults_of_the_live_cluster() {
     let ended = cluster.run(&["check", "database.yaml", "-o", "diff"]);
     let expected = "database.yaml:4: PerconaXtraDBCluster shop/orders gets backups from BackupDefaults default\n";
     assert_output(&ended, 0, &[expected, "+  backup:\n"]);
-    forbid(&cluster.fake, "Namespace", "namespaces");
+    forbid(&cluster, "namespaces");
     let ended = cluster.run(&["check", "database.yaml", "-o", "diff"]);
     let expected = "is unchanged: namespace \"shop\" is unknown; no backups are added\n";
     assert!(ended.out.contains(expected), "{}", ended.describe());
@@ -432,7 +441,7 @@ async fn diff_uses_crds_and_defaults_of_the_live_cluster() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn snapshot_replaces_its_own_output_and_can_leave_chaos_out() {
-    let chaos = crate::quick::guard::judge::spec::objects(&kill_one(), "one.yaml");
+    let chaos = World::from_yaml(&kill_one()).to_objects();
     let cluster = start_cluster(&[ledger_objects(), chaos].concat()).await;
     let has_chaos = || {
         let mut files = std::fs::read_dir(cluster.dir.path().join("world")).unwrap();

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use firebreak::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 
-use crate::quick::base::yaml::POD_CHAOS;
+use crate::support::examples::POD_CHAOS;
 use crate::support::upstream;
 
 fn read(inputs: &[&Path], stdin: &str) -> ManifestSet {

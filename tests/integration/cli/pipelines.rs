@@ -6,21 +6,21 @@ use std::fs;
 use std::os::unix::fs::{PermissionsExt as _, symlink};
 use std::process::{Command, Stdio};
 
-use firebreak::base::yaml;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::cluster::watch::fake::cluster_of;
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::fake_api::kubeconfig;
+use crate::support::objects::yaml_documents;
+use crate::support::read_only::read_only_api;
 use crate::support::shop::{POLICY, assert_output, shop};
 use crate::support::source::{root, source};
+use crate::support::world::World;
 
 const FIREBREAK: &str = env!("CARGO_BIN_EXE_firebreak");
 
 fn documents(path: &str) -> Vec<Value> {
-    let documents = yaml::read(&source(path).text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    documents.map(|document| document.unwrap().value).collect()
+    yaml_documents(&source(path).text)
 }
 
 fn string(value: &Value) -> &str {
@@ -368,7 +368,7 @@ async fn argo_cd_hook_checks_its_manifests_against_the_cluster() {
         }
     }
     // Point the kubeconfig at a fake API server.
-    let config = cluster_of(&example_world()).listen().await;
+    let config = kubeconfig(&read_only_api(&World::example()).listen().await).to_string();
     dir.add("access/kubeconfig", &config);
     let arguments = strings(&container["args"]).into_iter();
     let arguments: Vec<&str> = arguments.map(|it| it.trim_start_matches('/')).collect();

@@ -7,12 +7,14 @@ use std::os::unix::fs::symlink;
 use firebreak::base::object::Object;
 use serde_json::json;
 
-use crate::cluster::watch::fake::cluster_of;
 use crate::docs::report::assert_documented;
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::examples::example_objects;
+use crate::support::fake_api::kubeconfig;
+use crate::support::read_only::read_only_api;
 use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one};
 use crate::support::source::root;
+use crate::support::world::World;
 
 const PAGE: &str = "docs/reference/output-formats.md";
 
@@ -316,10 +318,10 @@ fn live_experiments() -> Vec<Object> {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn cluster_experiments_are_compared_once_each_as_applied() {
-    let mut objects = example_world();
+    let mut objects = example_objects();
     objects.extend(live_experiments());
-    let fake = cluster_of(&objects);
-    let config = fake.listen().await;
+    let config =
+        kubeconfig(&read_only_api(&World::from_objects(&objects)).listen().await).to_string();
     let dir = TempDir::with(&[
         ("kubeconfig", &config),
         ("old.yaml", &policy("maxPods: 1")),

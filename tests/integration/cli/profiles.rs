@@ -3,22 +3,22 @@
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::objects::{blast_radius_policy, merged, ready_pod, stateful_set_owner};
 use crate::support::shop::assert_output;
 use crate::support::source::source;
+use crate::support::world::World;
 
 const NOW: &str = "--now=2026-12-01T12:00:00Z";
 
 /// Returns a ready pod of the StatefulSet that its name starts with.
 fn pod(name: &str, labels: &Value) -> Value {
-    let mut all = json!({"app": "tally", "cluster": "ledger"});
-    all.as_object_mut().unwrap().extend(labels.as_object().unwrap().clone());
-    let owner = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "controller": true,
-        "name": name.rsplit_once('-').unwrap().0});
-    let volume = |it: &str| json!({"persistentVolumeClaim": {"claimName": format!("{it}-{name}")}});
-    json!({"apiVersion": "v1", "kind": "Pod",
-        "metadata": {"name": name, "namespace": "shop", "labels": all, "ownerReferences": [owner]},
-        "spec": {"containers": [{"name": "main"}], "volumes": [volume("data"), volume("journal")]},
-        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+    let labels = merged(json!({"app": "tally", "cluster": "ledger"}), labels);
+    let owners = stateful_set_owner(name.rsplit_once('-').unwrap().0);
+    let volumes = ["data", "journal"]
+        .map(|claim| json!({"persistentVolumeClaim": {"claimName": format!("{claim}-{name}")}}));
+    let fields = json!({"metadata": {"labels": labels, "ownerReferences": owners},
+        "spec": {"containers": [{"name": "main"}], "volumes": volumes}});
+    ready_pod(&format!("shop/{name}"), &fields)
 }
 
 /// Returns three members in one StatefulSet each. `b-0` leads.
@@ -52,15 +52,9 @@ fn resource(status: &Value) -> Value {
         "metadata": {"name": "ledger", "namespace": "shop"}})
 }
 
-fn stream(objects: &[Value]) -> String {
-    let documents: Vec<String> = objects.iter().map(Value::to_string).collect();
-    documents.join("\n---\n")
-}
-
 fn policy(databases: &Value, limits: &Value) -> String {
-    json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "p"},
-        "spec": {"protects": {"databases": databases}, "limits": {"database": limits}}})
-    .to_string()
+    let spec = json!({"protects": {"databases": databases}, "limits": {"database": limits}});
+    blast_radius_policy("p", &spec).to_string()
 }
 
 fn kill(pods: &[&str]) -> String {
@@ -78,19 +72,20 @@ fn experiment(kind: &str) -> String {
     .to_string()
 }
 
-/// A world and a policy that protects the primary, the quorum and the state of every database.
-struct World(TempDir);
+/// A directory with a world, and a policy that protects the primary, the quorum and the state of every database.
+struct Project(TempDir);
 
-impl World {
+impl Project {
     fn new(pods: &[Value], others: &[Value]) -> Self {
         let policy = policy(&json!(["*"]), &json!({"state": "Healthy"}));
-        let world = stream(&[pods, others].concat());
-        Self(TempDir::with(&[("world.yaml", &world), ("policy.yaml", &policy)]))
+        let dir = World::new([pods, others].concat()).directory();
+        dir.add("policy.yaml", &policy);
+        Self(dir)
     }
 
     fn check(&self, object: &str, extra: &[&str]) -> CommandOutput {
         self.0.add("object.yaml", object);
-        let check = ["check", "object.yaml", "--world=world.yaml", "--policy=policy.yaml", NOW];
+        let check = ["check", "object.yaml", "--world=world.json", "--policy=policy.yaml", NOW];
         self.0.run(&[&check[..], extra].concat())
     }
 
@@ -106,7 +101,7 @@ impl World {
     }
 
     fn databases(&self) -> Vec<Value> {
-        let report = self.0.run(&["databases", "--world=world.yaml", "-o", "json"]).json();
+        let report = self.0.run(&["databases", "--world=world.json", "-o", "json"]).json();
         report["databases"].as_array().unwrap().clone()
     }
 }
@@ -115,12 +110,12 @@ const ALLOWED: [&str; 0] = [];
 
 #[test]
 fn profile_joins_workloads_and_protects_the_leader_and_a_majority() {
-    assert_eq!(World::new(&members(), &[]).kill(&["b-0"]), ALLOWED);
-    let world = World::new(&members(), &[profile(&by_label())]);
-    assert_eq!(world.kill(&["a-0"]), ALLOWED);
-    assert_eq!(world.kill(&["b-0"]), ["PrimaryAtRisk"]);
-    assert_eq!(world.kill(&["a-0", "c-0"]), ["QuorumLost"]);
-    let [database] = &world.databases()[..] else {
+    assert_eq!(Project::new(&members(), &[]).kill(&["b-0"]), ALLOWED);
+    let project = Project::new(&members(), &[profile(&by_label())]);
+    assert_eq!(project.kill(&["a-0"]), ALLOWED);
+    assert_eq!(project.kill(&["b-0"]), ["PrimaryAtRisk"]);
+    assert_eq!(project.kill(&["a-0", "c-0"]), ["QuorumLost"]);
+    let [database] = &project.databases()[..] else {
         panic!("expected one database");
     };
     assert_eq!((&database["name"], &database["mayLose"]), (&json!("ledger"), &json!(1)));
@@ -128,10 +123,10 @@ fn profile_joins_workloads_and_protects_the_leader_and_a_majority() {
 
 #[test]
 fn profile_counts_among_the_policies_and_the_checked_files() {
-    let world = World::new(&members(), &[]);
-    world.0.add("profile.yaml", &profile(&by_label()).to_string());
+    let project = Project::new(&members(), &[]);
+    project.0.add("profile.yaml", &profile(&by_label()).to_string());
     for extra in ["--policy=profile.yaml", "profile.yaml"] {
-        assert_eq!(world.reasons(&kill(&["b-0"]), &[extra]), ["PrimaryAtRisk"], "{extra}");
+        assert_eq!(project.reasons(&kill(&["b-0"]), &[extra]), ["PrimaryAtRisk"], "{extra}");
     }
 }
 
@@ -145,15 +140,15 @@ fn every_set_of_members_is_denied_exactly_if_it_breaks_a_quorum_rule() {
     let quorum = json!({"quorum": [
         {"name": "controllers", "voters": {"matchLabels": {"controller": "true"}}, "majority": true},
         {"name": "brokers", "voters": {"expression": "pod.ordinal > 1"}, "expression": "voters - 1"}]});
-    let world = World::new(&pods, &[profile(&quorum)]);
+    let project = Project::new(&pods, &[profile(&quorum)]);
     for set in 1..32_u32 {
         let lost: Vec<&str> = (0..5).filter(|at| set >> at & 1 == 1).map(|at| names[at]).collect();
         let breaks = (set & 0b00111).count_ones() > 1 || (set & 0b11100).count_ones() > 1;
-        assert_eq!(world.kill(&lost) == ["QuorumLost"], breaks, "{lost:?}");
+        assert_eq!(project.kill(&lost) == ["QuorumLost"], breaks, "{lost:?}");
     }
-    let output = world.check(&kill(&["n-0", "n-1"]), &[]);
+    let output = project.check(&kill(&["n-0", "n-1"]), &[]);
     assert!(output.out.contains("1 of 3 healthy controllers"), "{}", output.describe());
-    assert_eq!(world.databases()[0]["mayLose"], 1);
+    assert_eq!(project.databases()[0]["mayLose"], 1);
 }
 
 #[test]
@@ -172,7 +167,7 @@ fn missing_members_count_as_lost() {
         (vec![sized, resource(&json!({"size": 4}))], &["QuorumLost", "DatabaseUnhealthy"]),
     ];
     for (objects, expected) in cases {
-        assert_eq!(World::new(&members(), &objects).kill(&["a-0"]), expected, "{objects:?}");
+        assert_eq!(Project::new(&members(), &objects).kill(&["a-0"]), expected, "{objects:?}");
     }
 }
 
@@ -181,15 +176,15 @@ fn size_adds_the_members_of_absent_resources() {
     let mut sized = with_resource(&json!({"quorum": [{"allBut": 1}],
         "size": "resource == null ? null : resource.status.size"}));
     sized["spec"]["resource"]["name"] = json!("pod.workload == 'a' ? 'ledger' : 'absent'");
-    let world = World::new(&members(), &[sized, resource(&json!({"size": 2}))]);
-    assert_eq!(world.kill(&["b-0"]), ["QuorumLost", "DatabaseUnhealthy"]);
+    let project = Project::new(&members(), &[sized, resource(&json!({"size": 2}))]);
+    assert_eq!(project.kill(&["b-0"]), ["QuorumLost", "DatabaseUnhealthy"]);
 }
 
 #[test]
 fn experiment_names_its_database_by_profile_or_resource() {
-    let world = World::new(&members(), &[with_resource(&by_label())]);
+    let project = Project::new(&members(), &[with_resource(&by_label())]);
     for kind in ["tally", "Tally.example.com", "StatefulSet"] {
-        let output = world.check(&experiment(kind), &[]);
+        let output = project.check(&experiment(kind), &[]);
         let is_found = output.out.contains("1 of 3 pods of StatefulSet shop/ledger");
         assert!(output.code == Some(0) && is_found, "{kind}: {}", output.describe());
     }
@@ -201,9 +196,9 @@ fn name_of_a_workload_wins_over_the_name_from_a_profile() {
     let other = |name| pod(name, &json!({"cluster": "other"}));
     let mut pods = ["ledger-0", "x-0", "y-0", "z-0"].map(other).to_vec();
     pods.extend(["a-0", "a-1", "a-2"].map(|name| pod(name, &json!({}))));
-    let world = World::new(&pods, &[profile(&json!({}))]);
+    let project = Project::new(&pods, &[profile(&json!({}))]);
     for (kind, target) in [("StatefulSet", "shop/other"), ("tally", "shop/a")] {
-        let output = world.check(&experiment(kind), &[]);
+        let output = project.check(&experiment(kind), &[]);
         let expected = format!("pods of StatefulSet {target}");
         assert!(output.out.contains(&expected), "{kind}: {}", output.describe());
     }
@@ -216,9 +211,9 @@ fn audit_judges_existing_chaos_and_experiments_by_the_profile() {
     let mut drill: Value = serde_json::from_str(&experiment("tally")).unwrap();
     drill["spec"]["targets"] = json!("Primary");
     for object in [failure, drill] {
-        let world = World::new(&members(), &[profile(&by_label()), object]);
-        world.0.add("policy.yaml", &policy(&json!(["tally"]), &json!({})));
-        let output = world.0.run(&["audit", "--world=world.yaml", "--policy=policy.yaml", NOW]);
+        let project = Project::new(&members(), &[profile(&by_label()), object]);
+        project.0.add("policy.yaml", &policy(&json!(["tally"]), &json!({})));
+        let output = project.0.run(&["audit", "--world=world.json", "--policy=policy.yaml", NOW]);
         assert_output(&output, 1, &["can hit b-0, the primary of StatefulSet shop/ledger"]);
     }
 }
@@ -240,17 +235,17 @@ fn leader_is_lost_without_the_api_server_only_if_the_profile_needs_it() {
     for needs_it in [false, true] {
         let mut profile = profile(&by_label());
         profile["spec"]["needsApiServer"] = json!(needs_it);
-        let world = World::new(&members(), &[profile, api_server.clone()]);
+        let project = Project::new(&members(), &[profile, api_server.clone()]);
         for (object, reason) in
             [(only_pods.to_string(), "SuspectedChaos"), (partition("b-0"), "PrimaryAtRisk")]
         {
             let expected = needs_it.then_some(reason);
-            assert_eq!(world.reasons(&object, &[]), expected.as_slice(), "{object}");
+            assert_eq!(project.reasons(&object, &[]), expected.as_slice(), "{object}");
         }
-        let output = world.check(&partition("b-0"), &[]);
+        let output = project.check(&partition("b-0"), &[]);
         let remedy = "at spec.target.selector: exclude b-0 from this end";
         assert_eq!(output.out.contains(remedy), needs_it, "{}", output.out);
-        assert_eq!(world.reasons(&partition("a-0"), &[]), ALLOWED);
+        assert_eq!(project.reasons(&partition("a-0"), &[]), ALLOWED);
     }
 }
 
@@ -263,10 +258,10 @@ fn shards_have_their_own_leader_and_quorum() {
     let pods = ["x-0", "x-1", "x-2", "y-0", "y-1", "y-2"].map(member);
     let mut sharded = profile(&by_label());
     sharded["spec"]["shardBy"] = json!(["shard"]);
-    let world = World::new(&pods, &[sharded]);
-    assert_eq!(world.kill(&["x-1", "y-1"]), ALLOWED);
-    assert_eq!(world.kill(&["x-1", "x-2"]), ["QuorumLost"]);
-    assert_eq!(world.kill(&["y-0"]), ["PrimaryAtRisk"]);
+    let project = Project::new(&pods, &[sharded]);
+    assert_eq!(project.kill(&["x-1", "y-1"]), ALLOWED);
+    assert_eq!(project.kill(&["x-1", "x-2"]), ["QuorumLost"]);
+    assert_eq!(project.kill(&["y-0"]), ["PrimaryAtRisk"]);
 }
 
 #[test]
@@ -280,9 +275,9 @@ fn facts_come_from_the_resource_and_a_failing_expression_is_the_worst_case() {
         "backup": "2026-12-01T11:00:00Z"});
     let limits = json!({"state": "Healthy", "maxReplicationLag": "5s", "backup": {"maxAge": "1d"}});
     let reasons = |status: &Value| {
-        let world = World::new(&members(), &[profile.clone(), resource(status)]);
-        world.0.add("policy.yaml", &policy(&json!(["*"]), &limits));
-        world.kill(&["a-0"])
+        let project = Project::new(&members(), &[profile.clone(), resource(status)]);
+        project.0.add("policy.yaml", &policy(&json!(["*"]), &limits));
+        project.kill(&["a-0"])
     };
     assert_eq!(reasons(&good), ALLOWED);
     let cases = [
@@ -308,8 +303,8 @@ fn facts_come_from_the_resource_and_a_failing_expression_is_the_worst_case() {
 fn expression_that_exceeds_the_cost_limit_is_unknown() {
     let nested = (0..7)
         .fold("true".to_owned(), |it, at| format!("[1, 2, 3, 4, 5, 6, 7, 8, 9].all(v{at}, {it})"));
-    let world = World::new(&members(), &[profile(&json!({"healthy": nested}))]);
-    let output = world.check(&kill(&["a-0"]), &[]);
+    let project = Project::new(&members(), &[profile(&json!({"healthy": nested}))]);
+    let output = project.check(&kill(&["a-0"]), &[]);
     assert!(
         output.out.contains("spec.healthy failed: cost limit exceeded"),
         "{}",
@@ -321,7 +316,7 @@ fn expression_that_exceeds_the_cost_limit_is_unknown() {
 fn without_a_marked_leader_every_member_is_protected_unless_it_is_optional() {
     let leader =
         |optional| json!({"leader": {"matchLabels": {"state": "x"}, "optional": optional}});
-    let reasons = |optional| World::new(&members(), &[profile(&leader(optional))]).kill(&["a-0"]);
+    let reasons = |optional| Project::new(&members(), &[profile(&leader(optional))]).kill(&["a-0"]);
     assert_eq!(reasons(false), ["PrimaryAtRisk"]);
     assert_eq!(reasons(true), ALLOWED);
 }
@@ -331,10 +326,10 @@ fn only_standbys_can_take_over() {
     let reasons = |standbys: &str| {
         let mut profile = profile(&by_label());
         profile["spec"]["standbys"] = json!({"expression": standbys});
-        let world = World::new(&members(), &[profile]);
+        let project = Project::new(&members(), &[profile]);
         let limits = json!({"primary": "WithHealthyStandby"});
-        world.0.add("policy.yaml", &policy(&json!(["*"]), &limits));
-        world.kill(&["b-0"])
+        project.0.add("policy.yaml", &policy(&json!(["*"]), &limits));
+        project.kill(&["b-0"])
     };
     assert_eq!(reasons("pod.workload == 'a'"), ALLOWED);
     assert_eq!(reasons("pod.workload == 'b'"), ["StandbysTooFew"]);
@@ -353,8 +348,8 @@ fn annotations_do_not_weaken_a_profile() {
         for pod in &mut pods {
             pod["metadata"]["annotations"] = json!({key: value});
         }
-        let world = World::new(&pods, &[profile(&by_label())]);
-        assert_eq!(world.kill(&["b-0"]), ["PrimaryAtRisk"], "{key}: {value}");
+        let project = Project::new(&pods, &[profile(&by_label())]);
+        assert_eq!(project.kill(&["b-0"]), ["PrimaryAtRisk"], "{key}: {value}");
     }
 }
 
@@ -373,7 +368,7 @@ fn misspelled_annotations_do_not_weaken_a_detected_database() {
         };
         let leader = if image == "mongo" { "primary" } else { "a" };
         let pods = [("n-0", leader), ("n-1", "b"), ("n-2", "b")].map(member);
-        assert_eq!(World::new(&pods, &[]).kill(&["n-0"]), ["PrimaryAtRisk"], "{image}");
+        assert_eq!(Project::new(&pods, &[]).kill(&["n-0"]), ["PrimaryAtRisk"], "{image}");
     }
 }
 
@@ -381,22 +376,22 @@ fn misspelled_annotations_do_not_weaken_a_detected_database() {
 fn first_profile_by_name_decides_and_a_disabled_one_is_skipped() {
     let mut first = profile(&json!({"quorum": [{"allBut": 0}]}));
     first["metadata"]["name"] = json!("another");
-    let world = |first: &Value| World::new(&members(), &[profile(&by_label()), first.clone()]);
-    assert_eq!(world(&first).kill(&["a-0"]), ["QuorumLost"]);
+    let project = |first: &Value| Project::new(&members(), &[profile(&by_label()), first.clone()]);
+    assert_eq!(project(&first).kill(&["a-0"]), ["QuorumLost"]);
     first["spec"]["disabled"] = json!(true);
-    assert_eq!(world(&first).kill(&["a-0"]), ALLOWED);
+    assert_eq!(project(&first).kill(&["a-0"]), ALLOWED);
 }
 
 #[test]
 fn policies_name_a_profile_its_engine_its_resource_or_its_workloads() {
     let mut profile = with_resource(&by_label());
     profile["spec"]["engine"] = json!("abacus");
-    let world = World::new(&members(), &[profile]);
+    let project = Project::new(&members(), &[profile]);
     let names =
         [("tally", 1), ("abacus", 1), ("Tally.example.com", 1), ("StatefulSet", 1), ("talli", 0)];
     for (name, code) in names {
-        world.0.add("policy.yaml", &policy(&json!([name]), &json!({})));
-        let output = world.check(&kill(&["b-0"]), &[]);
+        project.0.add("policy.yaml", &policy(&json!([name]), &json!({})));
+        let output = project.check(&kill(&["b-0"]), &[]);
         assert_eq!(output.code, Some(code), "{name}: {}", output.describe());
         assert_eq!(output.err.contains("selects no database"), code == 0, "{name}");
     }
@@ -420,9 +415,9 @@ fn only_the_data_volume_counts_as_the_member() {
     for (field, volumes, expected) in cases {
         let mut profile = profile(&by_label());
         profile["spec"][field] = volumes;
-        let world = World::new(&members(), &[profile]);
+        let project = Project::new(&members(), &[profile]);
         let hits =
-            |claim| world.reasons(&deletion(claim), &[]).contains(&"PrimaryAtRisk".to_owned());
+            |claim| project.reasons(&deletion(claim), &[]).contains(&"PrimaryAtRisk".to_owned());
         assert_eq!(["journal-b-0", "data-b-0"].map(hits), expected, "{field}");
     }
 }
@@ -445,22 +440,22 @@ fn rule_that_counts_zones_denies_exactly_the_loss_of_members_in_two() {
     let names = ["n-0", "n-1", "n-2", "n-3"];
     let zones = ["a", "a", "b", "c"];
     let mut by_zone = json!({"quorum": [{"name": "zones", "countBy": "pod.zone", "allBut": 1}]});
-    let world = World::new(&in_zones(&zones), &[profile(&by_zone)]);
+    let project = Project::new(&in_zones(&zones), &[profile(&by_zone)]);
     for set in 1..16_u32 {
         let lost = (0..4).filter(|at| set >> at & 1 == 1);
         let (lost, mut hit): (Vec<&str>, Vec<&str>) = lost.map(|at| (names[at], zones[at])).unzip();
         hit.dedup();
-        assert_eq!(world.kill(&lost) == ["QuorumLost"], hit.len() > 1, "{lost:?}");
+        assert_eq!(project.kill(&lost) == ["QuorumLost"], hit.len() > 1, "{lost:?}");
     }
-    assert_eq!(world.databases()[0]["mayLose"], 1);
-    let unknown = World::new(&in_zones(&["a", "", "b", "c"]), &[profile(&by_zone)]);
+    assert_eq!(project.databases()[0]["mayLose"], 1);
+    let unknown = Project::new(&in_zones(&["a", "", "b", "c"]), &[profile(&by_zone)]);
     assert_eq!(unknown.kill(&["n-0"]), ["QuorumLost"]);
     by_zone["down"] = json!({"expression": "pod.ordinal == 1"});
-    let degraded = World::new(&in_zones(&zones), &[profile(&by_zone)]);
+    let degraded = Project::new(&in_zones(&zones), &[profile(&by_zone)]);
     assert_eq!(degraded.kill(&["n-0"]), ["DatabaseUnhealthy"]);
     assert_eq!(degraded.kill(&["n-2"]), ["QuorumLost", "DatabaseUnhealthy"]);
     by_zone["size"] = json!("5");
-    let missing = World::new(&in_zones(&zones), &[profile(&by_zone)]);
+    let missing = Project::new(&in_zones(&zones), &[profile(&by_zone)]);
     assert_eq!(missing.kill(&["n-0"]), ["QuorumLost", "DatabaseUnhealthy"]);
 }
 
@@ -470,7 +465,7 @@ fn pod_stays_a_member_while_its_stateful_set_is_recreated() {
         let mut orphan = pod("d-0", labels);
         orphan["metadata"]["ownerReferences"] = json!([]);
         let profile = profile(&json!({"requireOneOf": [{"owner": "StatefulSet.apps"}]}));
-        World::new(&members(), &[profile, orphan]).databases()[0]["size"].clone()
+        Project::new(&members(), &[profile, orphan]).databases()[0]["size"].clone()
     };
     assert_eq!(size(&json!({})), 3);
     assert_eq!(size(&json!({"statefulset.kubernetes.io/pod-name": "d-0"})), 4);
@@ -486,8 +481,8 @@ fn failing_condition_lets_no_member_be_lost() {
         (json!({"multiPrimary": fails}), "PrimaryAtRisk"),
     ];
     for (fields, reason) in cases {
-        let world = World::new(&members(), &[profile(&fields)]);
-        assert_eq!(world.kill(&["a-0"]), [reason], "{fields}");
+        let project = Project::new(&members(), &[profile(&fields)]);
+        assert_eq!(project.kill(&["a-0"]), [reason], "{fields}");
     }
 }
 
@@ -497,9 +492,9 @@ fn assumptions_and_a_rule_without_voters_are_reported() {
     let fields = json!({
         "assumptions": [{"text": "it rains"}, {"text": "it snows", "when": "database != 'ledger'"}],
         "quorum": [{"voters": stores, "allBut": 1}, {"voters": stores, "allBut": 1, "when": "false"}]});
-    let world = World::new(&members(), &[profile(&fields)]);
-    let explained = world.0.run(&["databases", "ledger", "--world=world.yaml"]);
-    for output in [world.check(&kill(&["a-0"]), &[]), explained] {
+    let project = Project::new(&members(), &[profile(&fields)]);
+    let explained = project.0.run(&["databases", "ledger", "--world=world.json"]);
+    for output in [project.check(&kill(&["a-0"]), &[]), explained] {
         assert_output(
             &output,
             0,
@@ -529,9 +524,9 @@ fn network_policy_must_leave_the_peer_ports_open() {
             "spec": {"podSelector": {"matchLabels": {"app": "tally"}}, "ingress": [{"ports": [{"port": port}]}]}})
         .to_string()
     };
-    let world = World::new(&members(), &[profile(&json!({"peerPorts": [7400]}))]);
-    assert_eq!(world.reasons(&only(7400), &[]), ALLOWED);
-    assert_eq!(world.reasons(&only(7401), &[]), ["QuorumLost"]);
+    let project = Project::new(&members(), &[profile(&json!({"peerPorts": [7400]}))]);
+    assert_eq!(project.reasons(&only(7400), &[]), ALLOWED);
+    assert_eq!(project.reasons(&only(7401), &[]), ["QuorumLost"]);
 }
 
 #[test]
@@ -586,17 +581,17 @@ fn pseudonyms_change_no_verdict() {
         "multiPrimary": "resource.status.zebra != 'okapi'", "partOf": "resource.status.zebra",
         "quorum": [{"when": "resource.status.zebra == 'okapi'", "countBy": "resource.status.zebra + pod.name", "allBut": 1}],
         "leader": {"expression": "pod.labels['state'] == 'leading'"}}));
-    let world = World::new(&members(), &[profile, resource(&json!({"zebra": "okapi"}))]);
-    world.0.add("salt", "a salt that is long enough for hashing");
+    let project = Project::new(&members(), &[profile, resource(&json!({"zebra": "okapi"}))]);
+    project.0.add("salt", "a salt that is long enough for hashing");
     let hash = |file: &str| {
-        let output = world.0.run(&["hash-names", "--salt=pepper", file]);
+        let output = project.0.run(&["hash-names", "--salt=pepper", file]);
         assert!(output.code == Some(0) && !output.out.contains("okapi"), "{}", output.describe());
         output.out
     };
-    world.0.add("world.yaml", &hash("world.yaml"));
+    project.0.add("world.json", &hash("world.json"));
     for (pod, expected) in [("a-0", &ALLOWED[..]), ("b-0", &["PrimaryAtRisk"])] {
-        world.0.add("kill.yaml", &kill(&[pod]));
-        assert_eq!(world.reasons(&hash("kill.yaml"), &[]), expected);
+        project.0.add("kill.yaml", &kill(&[pod]));
+        assert_eq!(project.reasons(&hash("kill.yaml"), &[]), expected);
     }
 }
 
@@ -605,7 +600,7 @@ fn databases_explains_what_is_unknown_and_rejects_unknown_names() {
     let profile = with_resource(&json!({"leader": {"expression": "pod.name == resource.leader"}}));
     let mut web = pod("web-0", &json!({"app": "web"}));
     web["spec"]["volumes"] = json!([]);
-    let world = World::new(&members(), &[profile, web]);
+    let project = Project::new(&members(), &[profile, web]);
     let cases = [
         ("a", 0, "spec.leader.expression failed: its custom resource was not found"),
         ("shop/ledger", 0, "no Tally was found"),
@@ -614,25 +609,25 @@ fn databases_explains_what_is_unknown_and_rejects_unknown_names() {
         ("web", 2, "firebreak init profile shop/web"),
     ];
     for (name, code, text) in cases {
-        let output = world.0.run(&["databases", name, "--world=world.yaml"]);
+        let output = project.0.run(&["databases", name, "--world=world.json"]);
         let all = output.describe();
         assert!(output.code == Some(code) && all.contains(text), "{name}: {all}");
     }
-    assert_eq!(world.databases()[0]["mayLose"], 0);
+    assert_eq!(project.databases()[0]["mayLose"], 0);
 }
 
 #[test]
 fn documented_profile_is_the_draft_for_the_documented_pods() {
     let profile = source("docs/examples/profiles/profile.yaml").text;
     assert!(source("docs/guides/profiles.md").text.contains(&profile));
-    let world = World::new(&[], &[]);
-    world.0.add("world.yaml", &source("docs/examples/profiles/pods.yaml").text);
-    let draft = world.0.run(&["init", "profile", "shop/ledger", "--world=world.yaml"]);
+    let project = Project::new(&[], &[]);
+    project.0.add("world.json", &source("docs/examples/profiles/pods.yaml").text);
+    let draft = project.0.run(&["init", "profile", "shop/ledger", "--world=world.json"]);
     let lines = draft.out.lines().filter(|it| !it.trim_start().starts_with('#'));
     let parse = |text: &str| firebreak::base::yaml::read(text, usize::MAX).remove(0).unwrap().value;
     assert_eq!(parse(&lines.collect::<Vec<_>>().join("\n")), parse(&profile));
-    world.0.add("draft.yaml", &draft.out);
-    let reasons = |pod| world.reasons(&kill(&[pod]), &["--policy=draft.yaml"]);
+    project.0.add("draft.yaml", &draft.out);
+    let reasons = |pod| project.reasons(&kill(&[pod]), &["--policy=draft.yaml"]);
     assert_eq!(reasons("ledger-1"), ["PrimaryAtRisk"]);
     assert_eq!(reasons("ledger-0"), ALLOWED);
 }
@@ -652,10 +647,10 @@ fn draft_covers_every_rack_and_every_instance() {
             member("x-0", "a", instances[1]),
         ];
         let draft =
-            World::new(&pods, &[]).0.run(&["init", "profile", "tal-a", "--world=world.yaml"]);
+            Project::new(&pods, &[]).0.run(&["init", "profile", "tal-a", "--world=world.json"]);
         let draft = firebreak::base::yaml::read(&draft.out, usize::MAX).remove(0).unwrap().value;
         assert_eq!(draft["spec"]["members"]["matchLabels"]["app"], "tally");
-        let databases = World::new(&pods, &[draft]).databases();
+        let databases = Project::new(&pods, &[draft]).databases();
         let sizes: Vec<&Value> = databases.iter().map(|it| &it["size"]).collect();
         assert_eq!(sizes, [2, 1], "{key}");
     }

@@ -11,10 +11,13 @@ use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use serde_json::{Value, json};
 
-use crate::cluster::watch::fake::cluster_of;
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::examples::example_objects;
+use crate::support::fake_api::LiveCluster;
+use crate::support::objects::blast_radius_policy;
+use crate::support::read_only::read_only_api;
 use crate::support::source::{root, sources};
+use crate::support::world::World;
 
 const SALT: &str = "a salt that is hard to guess";
 
@@ -150,7 +153,7 @@ fn no_original_name_remains() {
     let output = pseudonymize_world(&dir, "examples/world");
     let remaining: BTreeSet<&str> = words(&output).collect();
     let hashing = Pseudonymizer::new(SALT);
-    let world = example_world();
+    let world = example_objects();
     let names: BTreeSet<String> = world.iter().flat_map(names).collect();
     let words: BTreeSet<&str> = names.iter().flat_map(|it| words(it)).collect();
     let renamed = |word: &&&str| word.len() > 3 && hashing.text(word) != **word;
@@ -213,8 +216,7 @@ fn policy_with_name_rules() -> Object {
     let rules = json!([
         {"name": "whole", "expression": "object.metadata.namespace == 'billing'"},
         {"name": "within", "expression": "object.metadata.name.matches('^ord')"}]);
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "looking"}, "spec": {"rules": rules}});
+    let policy = blast_radius_policy("looking", &json!({"rules": rules}));
     Object::new(policy).unwrap()
 }
 
@@ -238,9 +240,7 @@ fn rule_that_hashing_may_break_is_reported() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn pseudonymized_snapshot_gets_the_same_verdicts() {
-    let fake = cluster_of(&example_world());
-    let config = fake.listen().await;
-    let dir = TempDir::with(&[("kubeconfig", &config)]);
+    let dir = LiveCluster::start(read_only_api(&World::example())).await.dir;
     pseudonymize_manifests("examples", &dir);
     let live = ["snapshot", "--kubeconfig", "kubeconfig", "--hash-names"];
     let output = dir.run(&[&live[..], &["--salt", SALT, "-o", "world"]].concat());

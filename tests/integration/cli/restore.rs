@@ -1,26 +1,27 @@
 //! `restore` against stored objects: what it refuses, creates and deletes. The conformance tests restore real data.
 
-use std::collections::BTreeMap;
-
+use http::Method;
 use serde_json::{Value, json};
 
 use super::console::Console;
 use crate::support::command::TempDir;
+use crate::support::fake_api::{FakeApi, LiveCluster, Write};
+use crate::support::objects::{merged, resource};
 use crate::support::shop::assert_output;
-use crate::support::stored_cluster::StoredCluster;
+use crate::support::world::World;
 
 const TO: &str = "restore shop/db --to=2026-11-21T09:00:00Z";
 
-fn object(api_version: &str, kind: &str, name: &str, mut fields: Value) -> Value {
-    let head = json!({"apiVersion": api_version, "kind": kind,
-        "metadata": {"name": name, "namespace": "shop", "creationTimestamp": "2026-11-01T00:00:00Z"}});
-    json_patch::merge(&mut fields, &head);
-    fields
+/// Returns an object of the namespace `shop`, created on 1 November.
+fn in_shop(api_version: &str, kind: &str, name: &str, fields: Value) -> Value {
+    let fields =
+        merged(fields, &json!({"metadata": {"creationTimestamp": "2026-11-01T00:00:00Z"}}));
+    resource(api_version, kind, &format!("shop/{name}"), &fields)
 }
 
 fn backup(name: &str, stopped_at: &str, major_version: u32) -> Value {
     let status = json!({"phase": "completed", "stoppedAt": stopped_at, "backupId": format!("id-{name}"), "majorVersion": major_version});
-    object(
+    in_shop(
         "postgresql.cnpg.io/v1",
         "Backup",
         name,
@@ -34,7 +35,7 @@ fn cnpg() -> Vec<Value> {
     let labels = json!({"team": "shop", "kustomize.toolkit.fluxcd.io/name": "apps"});
     let schedule = json!({"spec": {"cluster": {"name": "db"}, "schedule": "0 0 3 * * *"}});
     vec![
-        object(
+        in_shop(
             "postgresql.cnpg.io/v1",
             "Cluster",
             "db",
@@ -43,33 +44,34 @@ fn cnpg() -> Vec<Value> {
         backup("old", "2026-11-10T03:00:00Z", 16),
         backup("first", "2026-11-20T03:00:00Z", 17),
         backup("later", "2026-11-22T03:00:00Z", 17),
-        object("postgresql.cnpg.io/v1", "ScheduledBackup", "nightly", schedule),
-        object("v1", "Service", "db-rw", json!({})),
+        in_shop("postgresql.cnpg.io/v1", "ScheduledBackup", "nightly", schedule),
+        in_shop("v1", "Service", "db-rw", json!({})),
     ]
 }
 
+async fn start(objects: impl IntoIterator<Item = Value>) -> LiveCluster {
+    LiveCluster::start(FakeApi::new(&World::new(objects))).await
+}
+
+fn is_restored(object: &Value) -> bool {
+    object["spec"]["bootstrap"].is_object()
+}
+
 /// Gives each restored Cluster a ready pod for as long as it exists.
-fn start_restored(objects: &mut BTreeMap<String, Value>) {
-    let mut names = Vec::new();
-    for cluster in objects.values_mut().filter(|own| own["spec"]["bootstrap"].is_object()) {
+fn start_restored(api: &FakeApi, _: &Write) {
+    api.remove_all(|object| object["kind"] == "Pod" || !object["spec"]["selector"].is_null());
+
+    for mut cluster in api.select(is_restored) {
+        let name = cluster["metadata"]["name"].as_str().unwrap().to_owned();
         cluster["status"] = json!({"conditions": [{"type": "Ready", "status": "True"}]});
-        names.push(cluster["metadata"]["name"].as_str().unwrap().to_owned());
-    }
-    objects.retain(|_, own| own["kind"] != "Pod" && own["spec"]["selector"].is_null());
-    for name in names {
-        let service = object(
-            "v1",
-            "Service",
-            &format!("{name}-rw"),
-            json!({"spec": {"selector": {"cnpg.io/cluster": name}}}),
-        );
-        objects.insert(format!("/api/v1/namespaces/shop/services/{name}-rw"), service);
-        let fields = json!({"metadata": {"labels": {"cnpg.io/cluster": name, "cnpg.io/podRole": "instance"}},
+        api.put(cluster);
+
+        let service = json!({"spec": {"selector": {"cnpg.io/cluster": name}}});
+        api.put(in_shop("v1", "Service", &format!("{name}-rw"), service));
+
+        let pod = json!({"metadata": {"labels": {"cnpg.io/cluster": name, "cnpg.io/podRole": "instance"}},
             "spec": {"containers": [{"name": "postgres"}]}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}});
-        objects.insert(
-            format!("/api/v1/namespaces/shop/pods/{name}"),
-            object("v1", "Pod", &name, fields),
-        );
+        api.put(in_shop("v1", "Pod", &name, pod));
     }
 }
 
@@ -78,18 +80,22 @@ async fn failed_drill_is_a_warning_and_no_refusal() {
     let failure = json!({"startedAt": "2026-11-23T04:00:00Z", "run": "drill-2", "message": "the key is wrong"});
     let spec = json!({"spec": {"database": {"uid": "1"}, "failure": failure}});
     let mut objects = cnpg();
-    objects.push(object("firebreak.dev/v1alpha1", "RestoreTest", "db", spec));
-    let cluster = StoredCluster::start(objects).await;
+    objects.push(in_shop("firebreak.dev/v1alpha1", "RestoreTest", "db", spec));
+    let cluster = start(objects).await;
     let doubt = "the drill drill-2 found that the key is wrong";
-    assert_output(&cluster.run("restore shop/db"), 0, &["from  2026-11-20 03:00:01 UTC", doubt]);
-    assert_output(&cluster.run(&format!("{TO} --dry-run")), 0, &[doubt]);
+    assert_output(
+        &cluster.run_line("restore shop/db"),
+        0,
+        &["from  2026-11-20 03:00:01 UTC", doubt],
+    );
+    assert_output(&cluster.run_line(&format!("{TO} --dry-run")), 0, &[doubt]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn time_that_the_backups_lack_is_refused_with_the_nearest_one() {
-    let cluster = StoredCluster::start(cnpg()).await;
+    let cluster = start(cnpg()).await;
     assert_output(
-        &cluster.run("restore shop/db"),
+        &cluster.run_line("restore shop/db"),
         0,
         &["from  2026-11-20 03:00:01 UTC", "before the major upgrade"],
     );
@@ -100,19 +106,19 @@ async fn time_that_the_backups_lack_is_refused_with_the_nearest_one() {
         ("--backup=other", 1, ["no completed backup", "later"]),
         ("--backup=a;b", 2, ["expected a name", "a;b"]),
     ] {
-        assert_output(&cluster.run(&format!("restore shop/db --yes {options}")), code, &texts);
+        assert_output(&cluster.run_line(&format!("restore shop/db --yes {options}")), code, &texts);
     }
-    assert_eq!(cluster.writes(), [""; 0]);
+    assert_eq!(cluster.writes(), []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn restore_needs_no_permission_for_chaos() {
     let mut objects = cnpg();
-    objects.push(object("chaos-mesh.org/v1alpha1", "Workflow", "kill", json!({})));
-    let cluster = StoredCluster::start(objects).await;
-    cluster.forbid("workflows");
-    assert!(cluster.run("databases shop/db").err.contains("workflows"));
-    let output = cluster.run("restore shop/db");
+    objects.push(in_shop("chaos-mesh.org/v1alpha1", "Workflow", "kill", json!({})));
+    let cluster = start(objects).await;
+    cluster.forbid(|request| request.path().ends_with("workflows"));
+    assert!(cluster.run_line("databases shop/db").err.contains("workflows"));
+    let output = cluster.run_line("restore shop/db");
     assert_output(&output, 0, &["can be restored"]);
     assert!(!output.err.contains("workflows"), "{}", output.err);
 }
@@ -125,19 +131,19 @@ async fn team_lists_its_backups_without_a_permission_for_chaos() {
         ("litmuschaos.io/v1alpha1", &["ChaosEngine", "ChaosExperiment", "ChaosSchedule"]),
         ("argoproj.io/v1alpha1", &["Workflow", "CronWorkflow", "WorkflowTemplate"]),
     ] {
-        objects.extend(kinds.iter().map(|kind| object(version, kind, "a", json!({}))));
+        objects.extend(kinds.iter().map(|kind| in_shop(version, kind, "a", json!({}))));
     }
-    let cluster = StoredCluster::start(objects).await;
+    let cluster = start(objects).await;
     for path_end in
         ["/api/v1/pods", "schedules", "workflows", "nodes", "engines", "experiments", "templates"]
     {
-        cluster.forbid(path_end);
+        cluster.forbid(move |request| request.path().ends_with(path_end));
     }
-    let output = cluster.run("backups --namespace=shop");
+    let output = cluster.run_line("backups --namespace=shop");
     assert!(output.out.contains("LAST BACKUP"), "{}", output.describe());
     assert!(!output.err.contains("forbidden"), "{}", output.err);
     // How many members a database may lose does depend on live chaos.
-    assert_output(&cluster.run("databases --namespace=shop"), 2, &["firebreak-viewer"]);
+    assert_output(&cluster.run_line("databases --namespace=shop"), 2, &["firebreak-viewer"]);
 }
 
 /// The plugin can take minutes to list a completed backup in the status of its ObjectStore.
@@ -150,21 +156,25 @@ async fn unconfirmed_backup_promises_no_time_before_the_database() {
         &json!({"metadata": {"generation": 2}, "spec": {"backup": null, "plugins": [plugin]}}),
     );
     let store = json!({"spec": {"configuration": {"destinationPath": "s3://backups"}}});
-    objects.push(object("barmancloud.cnpg.io/v1", "ObjectStore", "store", store));
-    let cluster = StoredCluster::start(objects).await;
-    assert_output(&cluster.run("restore shop/db"), 0, &["whose time is unknown", "--to latest"]);
+    objects.push(in_shop("barmancloud.cnpg.io/v1", "ObjectStore", "store", store));
+    let cluster = start(objects).await;
     assert_output(
-        &cluster.run("restore shop/db --to=2026-10-01T00:00Z --dry-run"),
+        &cluster.run_line("restore shop/db"),
+        0,
+        &["whose time is unknown", "--to latest"],
+    );
+    assert_output(
+        &cluster.run_line("restore shop/db --to=2026-10-01T00:00Z --dry-run"),
         1,
         &["it was created or last restored at 2026-11-01"],
     );
-    assert_output(&cluster.run("risks shop/db"), 0, &["fix: wait a few minutes"]);
+    assert_output(&cluster.run_line("risks shop/db"), 0, &["fix: wait a few minutes"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn dry_run_prints_the_plan_and_a_copy_that_no_run_owns() {
-    let cluster = StoredCluster::start(cnpg()).await;
-    let output = cluster.run(&format!("{TO} --dry-run"));
+    let cluster = start(cnpg()).await;
+    let output = cluster.run_line(&format!("{TO} --dry-run"));
     assert_output(
         &output,
         0,
@@ -181,11 +191,11 @@ async fn dry_run_prints_the_plan_and_a_copy_that_no_run_owns() {
         output.out
     );
     assert_output(
-        &cluster.run("restore shop/db --backup=first --dry-run"),
+        &cluster.run_line("restore shop/db --backup=first --dry-run"),
         0,
         &["backupID: id-first", "targetImmediate: true"],
     );
-    assert_eq!(cluster.writes(), [""; 0]);
+    assert_eq!(cluster.writes(), []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -196,41 +206,45 @@ async fn second_run_finds_the_copy_and_only_a_copy_can_be_discarded() {
         "annotations": {"firebreak.dev/restored-from": "db --to latest"}});
     labelled["spec"]["backup"] = Value::Null;
     objects.push(labelled);
-    let cluster = StoredCluster::start(objects).await;
-    cluster.control(start_restored);
+    let cluster = start(objects).await;
+    cluster.after_write(start_restored);
     assert_output(
-        &cluster.run(&format!("{TO} --yes")),
+        &cluster.run_line(&format!("{TO} --yes")),
         0,
         &["is ready", "--discard", "--new-database db-restored"],
     );
     let writes = cluster.writes();
     assert!(
-        writes.iter().all(|write| write.starts_with("POST") && write.contains("/restore-")),
+        writes.iter().all(|write| write.method == Method::POST && write.path.contains("/restore-")),
         "{writes:?}"
     );
-    assert_output(&cluster.run(&format!("{TO} --yes")), 0, &["An earlier run"]);
+    assert_output(&cluster.run_line(&format!("{TO} --yes")), 0, &["An earlier run"]);
     for name in ["db", "real"] {
-        assert_output(&cluster.run(&format!("restore shop/{name} --discard")), 2, &["is no copy"]);
+        assert_output(
+            &cluster.run_line(&format!("restore shop/{name} --discard")),
+            2,
+            &["is no copy"],
+        );
     }
     assert_eq!(cluster.writes(), writes);
 
     let copy = cluster.find("/clusters/restore-");
     let name = copy["metadata"]["name"].as_str().unwrap();
-    assert_output(&cluster.run(&format!("restore shop/{name} --discard")), 0, &["discarded"]);
+    assert_output(&cluster.run_line(&format!("restore shop/{name} --discard")), 0, &["discarded"]);
     assert_eq!(cluster.find("/restore-"), Value::Null);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn new_database_has_all_members_and_an_archive_and_a_schedule_of_its_own() {
-    let cluster = StoredCluster::start(cnpg()).await;
-    cluster.control(start_restored);
+    let cluster = start(cnpg()).await;
+    cluster.after_write(start_restored);
     assert_output(
-        &cluster.run(&format!("{TO} --yes --new-database=db")),
+        &cluster.run_line(&format!("{TO} --yes --new-database=db")),
         2,
         &["choose another name"],
     );
     assert_output(
-        &cluster.run(&format!("{TO} --yes --new-database=next")),
+        &cluster.run_line(&format!("{TO} --yes --new-database=next")),
         0,
         &["shop/next is ready"],
     );
@@ -248,15 +262,15 @@ async fn new_database_has_all_members_and_an_archive_and_a_schedule_of_its_own()
 
 #[tokio::test(flavor = "multi_thread")]
 async fn suggested_name_of_a_new_database_is_free() {
-    let earlier = object(
+    let earlier = in_shop(
         "postgresql.cnpg.io/v1",
         "Cluster",
         "db-restored",
         json!({"spec": {"instances": 1}}),
     );
-    let cluster = StoredCluster::start(cnpg().into_iter().chain([earlier])).await;
-    cluster.control(start_restored);
-    assert_output(&cluster.run(&format!("{TO} --yes")), 0, &["--new-database db-restored-2"]);
+    let cluster = start(cnpg().into_iter().chain([earlier])).await;
+    cluster.after_write(start_restored);
+    assert_output(&cluster.run_line(&format!("{TO} --yes")), 0, &["--new-database db-restored-2"]);
 }
 
 #[test]
@@ -283,40 +297,40 @@ async fn xtradb_replays_its_binary_logs_to_a_time_and_none_on_a_named_backup() {
     let spec = json!({"crVersion": "1.19.0", "pxc": {"size": 3, "volumeSpec": volume}, "backup": settings});
     let status = json!({"state": "Succeeded", "completed": "2026-11-20T03:00:00Z", "latestRestorableTime": "2026-11-21T10:00:00Z"});
     let backup = json!({"spec": {"pxcCluster": "db", "storageName": "main"}, "status": status});
-    let cluster = StoredCluster::start([
-        object("pxc.percona.com/v1", "PerconaXtraDBCluster", "db", json!({"spec": spec})),
-        object("pxc.percona.com/v1", "PerconaXtraDBClusterBackup", "nightly", backup),
-        object("v1", "Service", "db-pxc", json!({})),
+    let cluster = start([
+        in_shop("pxc.percona.com/v1", "PerconaXtraDBCluster", "db", json!({"spec": spec})),
+        in_shop("pxc.percona.com/v1", "PerconaXtraDBClusterBackup", "nightly", backup),
+        in_shop("v1", "Service", "db-pxc", json!({})),
     ])
     .await;
     assert_output(
-        &cluster.run(&format!("{TO} --dry-run")),
+        &cluster.run_line(&format!("{TO} --dry-run")),
         0,
         &["backupName: nightly", "type: date"],
     );
     assert_output(
-        &cluster.run("restore shop/db --to=2026-11-21T11:00Z"),
+        &cluster.run_line("restore shop/db --to=2026-11-21T11:00Z"),
         1,
         &["--to 2026-11-21T10:00:00Z"],
     );
-    let named = cluster.run("restore shop/db --backup=nightly --dry-run");
+    let named = cluster.run_line("restore shop/db --backup=nightly --dry-run");
     assert_output(&named, 0, &["backupName: nightly"]);
     assert!(!named.out.contains("pitr"), "{}", named.out);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn other_database_gets_the_way_that_its_operator_documents() {
-    let mariadb = object("k8s.mariadb.com/v1alpha1", "MariaDB", "db", json!({"spec": {}}));
-    let cluster = StoredCluster::start([mariadb, object("v1", "Service", "db", json!({}))]).await;
-    assert_output(&cluster.run(TO), 1, &["cannot restore MariaDB shop/db", "bootstrapFrom"]);
+    let mariadb = in_shop("k8s.mariadb.com/v1alpha1", "MariaDB", "db", json!({"spec": {}}));
+    let cluster = start([mariadb, in_shop("v1", "Service", "db", json!({}))]).await;
+    assert_output(&cluster.run_line(TO), 1, &["cannot restore MariaDB shop/db", "bootstrapFrom"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn discard_names_a_volume_that_may_keep_the_data() {
-    let first = StoredCluster::start(cnpg()).await;
-    first.control(start_restored);
+    let first = start(cnpg()).await;
+    first.after_write(start_restored);
     assert_output(
-        &first.run(&format!("{TO} --yes --as=ann --as-group=shop")),
+        &first.run_line(&format!("{TO} --yes --as=ann --as-group=shop")),
         0,
         &["is ready", "--discard --kubeconfig kubeconfig --as ann --as-group shop"],
     );
@@ -324,7 +338,7 @@ async fn discard_names_a_volume_that_may_keep_the_data() {
     let name = copy["metadata"]["name"].as_str().unwrap();
     let fields =
         json!({"metadata": {"labels": {"cnpg.io/cluster": name}}, "spec": {"volumeName": "disk"}});
-    let claim = object("v1", "PersistentVolumeClaim", "data", fields);
+    let claim = in_shop("v1", "PersistentVolumeClaim", "data", fields);
     for (policy, may_read, expected) in [
         ("Retain", true, Some("Its volume disk still has the data")),
         ("Retain", false, Some("Its volume disk could not be read")),
@@ -332,16 +346,16 @@ async fn discard_names_a_volume_that_may_keep_the_data() {
     ] {
         let volume = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "disk"},
             "spec": {"persistentVolumeReclaimPolicy": policy}});
-        let cluster = StoredCluster::start([copy.clone(), claim.clone(), volume]).await;
-        cluster.control(|objects| {
-            if objects.values().all(|own| own["kind"] != "Cluster") {
-                objects.retain(|_, own| own["kind"] != "PersistentVolumeClaim");
+        let cluster = start([copy.clone(), claim.clone(), volume]).await;
+        cluster.after_write(|api, _| {
+            if api.select(|object| object["kind"] == "Cluster").is_empty() {
+                api.remove_all(|object| object["kind"] == "PersistentVolumeClaim");
             }
         });
         if !may_read {
-            cluster.forbid("/persistentvolumes");
+            cluster.forbid(|request| request.path().ends_with("/persistentvolumes"));
         }
-        let output = cluster.run(&format!("restore shop/{name} --discard"));
+        let output = cluster.run_line(&format!("restore shop/{name} --discard"));
         assert_output(&output, 0, &["is discarded", expected.unwrap_or_default()]);
         let has_command = output.out.contains("patch persistentvolume disk");
         assert_eq!(has_command, expected.is_some(), "{}", output.describe());
@@ -350,21 +364,22 @@ async fn discard_names_a_volume_that_may_keep_the_data() {
 
 #[tokio::test(flavor = "multi_thread")]
 async fn copy_that_fails_is_discarded_unless_an_earlier_run_made_it() {
-    let fail = |objects: &mut BTreeMap<String, Value>| {
-        for copy in objects.values_mut().filter(|own| own["spec"]["bootstrap"].is_object()) {
+    let cluster = start(cnpg()).await;
+    let failing = cluster.after_write(|api, _| {
+        for mut copy in api.select(is_restored) {
             copy["status"] = json!({"phase": "Cluster is unrecoverable"});
+            api.put(copy);
         }
-    };
-    let cluster = StoredCluster::start(cnpg()).await;
-    cluster.control(fail);
-    assert_output(&cluster.run(&format!("{TO} --yes")), 1, &["unrecoverable", "is discarded"]);
+    });
+    assert_output(&cluster.run_line(&format!("{TO} --yes")), 1, &["unrecoverable", "is discarded"]);
     assert_eq!(cluster.find("/restore-"), Value::Null);
 
-    cluster.control(start_restored);
-    assert_output(&cluster.run(&format!("{TO} --yes")), 0, &["is ready"]);
+    failing.remove();
+    cluster.after_write(start_restored);
+    assert_output(&cluster.run_line(&format!("{TO} --yes")), 0, &["is ready"]);
     let mut copy = cluster.find("/clusters/restore-");
     copy["status"] = json!({"phase": "Cluster is unrecoverable"});
-    let later = StoredCluster::start(cnpg().into_iter().chain([copy])).await;
-    assert_output(&later.run(&format!("{TO} --yes")), 1, &["so it stays", "--discard"]);
-    assert_eq!(later.writes(), [""; 0]);
+    let later = start(cnpg().into_iter().chain([copy])).await;
+    assert_output(&later.run_line(&format!("{TO} --yes")), 1, &["so it stays", "--discard"]);
+    assert_eq!(later.writes(), []);
 }

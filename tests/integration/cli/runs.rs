@@ -1,259 +1,175 @@
 //! `run`, `stop`, `resume`, `approve` and `status` against an in-memory API server. The tests
 //! simulate the leader by setting the status of runs.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::io::{BufRead as _, BufReader, Read as _};
+use std::ops::Deref;
 use std::process::{Child, Command, Stdio};
-use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::{Duration, Instant};
 
-use axum::Router;
-use axum::body::Bytes;
-use axum::extract::State as Shared;
-use http::{Method, StatusCode, Uri};
+use http::Method;
 use serde_json::{Value, json};
 
 use crate::docs::report::{PAGE, assert_documented};
-use crate::support::api_server::{failure, serve};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::fake_api::{
+    Action, ClosedPort, FakeApi, Hook, Reply, Request, kubeconfig, path_of,
+};
+use crate::support::objects::{
+    FIREBREAK, blast_radius_policy, merged, namespace, ready_pod, resource,
+};
 use crate::support::shop::assert_output;
 
-/// Group version, kind and resource of each kind in API discovery.
-const SERVED: [(&str, &str, &str); 5] = [
-    ("v1", "Namespace", "namespaces"),
-    ("v1", "Node", "nodes"),
-    ("v1", "Pod", "pods"),
-    ("chaos-mesh.org/v1alpha1", "PodChaos", "podchaos"),
-    ("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "blastradiuspolicies"),
-];
-const CHAOS: &str = "namespaces/team/podchaos/outage";
-const EXPERIMENT: &str = "namespaces/team/sanctionedexperiments/pod-delete";
+const CHAOS: &str = "/apis/chaos-mesh.org/v1alpha1/namespaces/team/podchaos/outage";
+const EXPERIMENT: &str =
+    "/apis/firebreak.dev/v1alpha1/namespaces/team/sanctionedexperiments/pod-delete";
+const CHAOS_MESH: &str = "chaos-mesh.org/v1alpha1";
 const PAUSE: &str = "experiment.chaos-mesh.org/pause";
 const NOW: &str = "2026-10-01T10:00:00Z";
 
-/// State of the fake API server, with objects keyed by their path below the group version.
-#[derive(Default)]
-#[allow(clippy::struct_excessive_bools, reason = "each is a fault that tests turn on by itself")]
-struct Store {
-    objects: BTreeMap<String, Value>,
-    /// Statuses to give a run, one for each GET. The last one remains.
-    statuses: VecDeque<Value>,
-    run_gets: usize,
-    /// Whether all list requests are forbidden.
-    forbid_lists: bool,
-    /// Whether create requests store the object but respond with a timeout.
-    create_times_out: bool,
-    /// Path of one list that is forbidden.
-    forbidden_list: Option<&'static str>,
-    /// Whether firebreak's webhook is down, so that every dry run passes.
-    webhook_is_down: bool,
-    /// Whether firebreak's own kinds are missing.
-    lacks_crds: bool,
-    /// The refusal of every patch of a PodChaos.
-    patch_refusal: Option<&'static str>,
-}
-
-/// An in-memory API server, and a directory with its kubeconfig.
+/// A cluster with firebreak and Chaos Mesh, and a directory with its kubeconfig. It dereferences to
+/// its API server.
 struct TestCluster {
-    store: Arc<Mutex<Store>>,
+    api: FakeApi,
     dir: TempDir,
+    /// Denies the dry run with which a command asks whether firebreak's webhook is up.
+    webhook: Hook,
 }
 
-type Response = (StatusCode, String);
+impl Deref for TestCluster {
+    type Target = FakeApi;
 
-async fn handle_request(
-    Shared(store): Shared<Arc<Mutex<Store>>>,
-    method: Method,
-    uri: Uri,
-    body: Bytes,
-) -> Response {
-    let body = serde_json::from_slice(&body).unwrap_or(Value::Null);
-    let is_ping = body["metadata"]["annotations"]["firebreak.dev/ping"].is_string();
-    let lacks_crds = store.lock().unwrap().lacks_crds;
-    let (status, object) = match discovery(uri.path(), lacks_crds) {
-        _ if lacks_crds && uri.path().contains("firebreak.dev") => {
-            failure(StatusCode::NOT_FOUND, "NotFound")
-        }
-        Some(object) => (StatusCode::OK, object),
-        None if lacks_crds && is_ping => (StatusCode::OK, json!({"metadata": {}})),
-        None if is_ping && !store.lock().unwrap().webhook_is_down => denial(
-            "admission webhook \"chaos.firebreak.dev\" denied the request: the dry run has the annotation firebreak.dev/ping",
-        ),
-        None if uri.query().is_some_and(|it| it.contains("dryRun=All")) => (StatusCode::OK, body),
-        None => store.lock().unwrap().respond(&method, uri.path(), &body),
-    };
-    (status, object.to_string())
-}
-
-/// Returns the response to an API discovery request or a SelfSubjectReview.
-fn discovery(path: &str, lacks_crds: bool) -> Option<Value> {
-    if path == "/apis" {
-        let group = |name| json!({"name": name, "versions": [{"version": "v1alpha1"}]});
-        let mut groups = vec![group("chaos-mesh.org")];
-        groups.extend((!lacks_crds).then(|| group("firebreak.dev")));
-        return Some(json!({"groups": groups}));
-    }
-    if path.ends_with("/selfsubjectreviews") {
-        return Some(json!({"metadata": {}, "status": {"userInfo": {"username": "me"}}}));
-    }
-    let (_, version) = path[1..].split_once('/')?;
-    let served = SERVED.iter().filter(|it| it.0 == version);
-    let resources: Vec<Value> = served
-        .map(|(_, kind, name)| json!({"name": name, "kind": kind, "verbs": ["list", "watch"]}))
-        .collect();
-    (!resources.is_empty()).then(|| json!({"resources": resources}))
-}
-
-fn denial(message: &str) -> (StatusCode, Value) {
-    let status = json!({"kind": "Status", "status": "Failure", "message": message, "code": 403});
-    (StatusCode::FORBIDDEN, status)
-}
-
-impl Store {
-    fn respond(&mut self, method: &Method, path: &str, body: &Value) -> (StatusCode, Value) {
-        let segments = if path.starts_with("/apis/") { 5 } else { 4 };
-        let path = path.splitn(segments, '/').last().unwrap();
-        // Collection paths have an odd number of segments, whether namespaced or not.
-        let list = path.split('/').count() % 2 == 1;
-        if let (Some(refusal), &Method::PATCH, CHAOS) = (self.patch_refusal, method, path) {
-            return denial(refusal);
-        }
-        match (method, list) {
-            (&Method::GET, true) if self.forbid_lists || self.forbidden_list == Some(path) => {
-                failure(StatusCode::FORBIDDEN, "Forbidden")
-            }
-            (&Method::GET, true) => (StatusCode::OK, self.list(path)),
-            (&Method::GET, false) => self.get(path),
-            (&Method::POST, _) => {
-                let path = format!("{path}/{}", body["metadata"]["name"].as_str().unwrap());
-                if self.objects.contains_key(&path) {
-                    return failure(StatusCode::CONFLICT, "AlreadyExists");
-                }
-                self.put(&path, body.clone());
-                if self.create_times_out {
-                    return failure(StatusCode::GATEWAY_TIMEOUT, "Timeout");
-                }
-                (StatusCode::CREATED, self.objects[&path].clone())
-            }
-            (&Method::DELETE, _) => match self.objects.remove(path) {
-                None => failure(StatusCode::NOT_FOUND, "NotFound"),
-                Some(object) => (StatusCode::OK, object),
-            },
-            _ => match self.objects.get_mut(path) {
-                None => failure(StatusCode::NOT_FOUND, "NotFound"),
-                Some(object) => {
-                    json_patch::merge(object, body);
-                    (StatusCode::OK, object.clone())
-                }
-            },
-        }
-    }
-
-    fn list(&self, path: &str) -> Value {
-        let kind = path.rsplit('/').next().unwrap();
-        let in_collection = |it: &&String| {
-            let (collection, _) = it.rsplit_once('/').unwrap();
-            collection == path || !path.contains('/') && collection.ends_with(&format!("/{kind}"))
-        };
-        let items: Vec<&Value> =
-            self.objects.keys().filter(in_collection).map(|it| &self.objects[it]).collect();
-        json!({"metadata": {"resourceVersion": "1"}, "items": items})
-    }
-
-    fn get(&mut self, path: &str) -> (StatusCode, Value) {
-        let Some(object) = self.objects.get_mut(path) else {
-            return failure(StatusCode::NOT_FOUND, "NotFound");
-        };
-        if path.contains("experimentruns") {
-            self.run_gets += 1;
-            if let Some(status) = self.statuses.pop_front() {
-                object["status"] = status;
-            }
-        }
-        (StatusCode::OK, object.clone())
-    }
-
-    fn put(&mut self, path: &str, mut object: Value) {
-        let (collection, name) = path.rsplit_once('/').unwrap();
-        object["metadata"]["name"] = json!(name);
-        object["metadata"]["uid"] = json!(name);
-        object["metadata"]["creationTimestamp"] = json!(NOW);
-        if let Some(("namespaces", rest)) = collection.split_once('/') {
-            object["metadata"]["namespace"] = json!(rest.split('/').next());
-        }
-        self.objects.insert(path.to_owned(), object);
+    fn deref(&self) -> &FakeApi {
+        &self.api
     }
 }
 
 /// Returns a kubeconfig whose context has the namespace `team`.
-fn kubeconfig(server: &str) -> String {
-    let config = json!({"apiVersion": "v1", "kind": "Config", "current-context": "here",
-        "clusters": [{"name": "here", "cluster": {"server": server}}],
-        "contexts": [{"name": "here", "context": {"cluster": "here", "user": "me", "namespace": "team"}}],
-        "users": [{"name": "me", "user": {}}]});
+fn team_kubeconfig(url: &str) -> String {
+    let mut config = kubeconfig(url);
+    config["contexts"][0]["context"]["namespace"] = json!("team");
     config.to_string()
+}
+
+fn is_ping(request: &Request) -> bool {
+    request.body["metadata"]["annotations"]["firebreak.dev/ping"].is_string()
+}
+
+fn is_run_get(request: &Request) -> bool {
+    request.is_for("experimentruns") && !request.is_write() && !request.is_list()
 }
 
 impl TestCluster {
     /// Starts a cluster with one SanctionedExperiment. The kubeconfig defaults to the namespace
     /// `team`.
     async fn start() -> Self {
-        let store = Arc::new(Mutex::new(Store::default()));
-        let routes = Router::new().fallback(handle_request).with_state(Arc::clone(&store));
-        let server = serve(routes).await;
-        let dir = TempDir::with(&[("kubeconfig", &kubeconfig(&server))]);
-        let cluster = Self { store, dir };
+        let api = FakeApi::default();
+        for kind in ["Namespace", "Node", "Pod"] {
+            api.serve("v1", kind);
+        }
+        api.serve(CHAOS_MESH, "PodChaos");
+        api.serve(FIREBREAK, "BlastRadiusPolicy");
+
+        let identity = json!({"metadata": {}, "status": {"userInfo": {"username": "me"}}});
+        api.on(
+            |request| request.is_for("selfsubjectreviews"),
+            Action::Respond(Reply::ok(&identity)),
+        );
+        let denial = "admission webhook \"chaos.firebreak.dev\" denied the request: the dry run has the annotation firebreak.dev/ping";
+        let webhook = api.on(is_ping, Action::fail(403, denial));
+        api.hook(|_, request| {
+            if request.method == Method::POST {
+                request.body["metadata"]["creationTimestamp"] = json!(NOW);
+            }
+            Action::Pass
+        });
+
+        let dir = TempDir::with(&[("kubeconfig", &team_kubeconfig(&api.listen().await))]);
+        let cluster = Self { api, dir, webhook };
         let experiment = json!({"spec": {"hypothesis": "it holds", "native": {"podDelete": {}},
             "workload": {"kind": "StatefulSet", "name": "ledger"}}});
-        cluster.store().put(EXPERIMENT, experiment);
+        cluster.add(resource(FIREBREAK, "SanctionedExperiment", "team/pod-delete", &experiment));
         cluster
     }
 
-    fn store(&self) -> MutexGuard<'_, Store> {
-        self.store.lock().unwrap()
+    /// Stores an object that was created at [`NOW`]. Its UID is its name.
+    fn add(&self, object: Value) {
+        let metadata = json!({"uid": object["metadata"]["name"], "creationTimestamp": NOW});
+        self.put(merged(object, &json!({"metadata": metadata})));
     }
 
-    /// Sets the statuses that successive GETs of a run return.
+    /// Gives a run the next of these statuses before each GET of it. The last one remains.
     fn queue_statuses(&self, statuses: impl IntoIterator<Item = Value>) {
-        self.store().statuses = statuses.into_iter().collect();
+        let mut statuses: VecDeque<Value> = statuses.into_iter().collect();
+        self.hook(move |api, request| {
+            let reads_a_run = is_run_get(request) && api.get(request.path()).is_some();
+            if reads_a_run && let Some(status) = statuses.pop_front() {
+                api.edit(request.path(), |run| run["status"] = status);
+            }
+            Action::Pass
+        });
     }
 
     /// Stores a run with this status.
     fn add_run(&self, name: &str, status: &Value) {
         let run = json!({"spec": {"experiment": "pod-delete"}, "status": status});
-        let path = format!("namespaces/team/experimentruns/{name}");
-        self.store().put(&path, run);
+        self.add(resource(FIREBREAK, "ExperimentRun", &format!("team/{name}"), &run));
+    }
+
+    fn add_stop(&self, name: &str, fields: &Value) {
+        self.add(resource(FIREBREAK, "EmergencyStop", name, fields));
     }
 
     /// Stores a PodChaos that has failed the pod `ledger-1`, and a policy that it breaches.
     fn add_chaos(&self) {
-        let mut store = self.store();
-        store.put("namespaces/team", json!({"apiVersion": "v1", "kind": "Namespace"}));
-        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"labels": {"app": "ledger"}},
-            "spec": {"containers": [{"name": "main", "image": "main"}], "nodeName": "node"},
-            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
-        store.put("namespaces/team/pods/ledger-1", pod);
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "spec": {"limits": {"maxDuration": "1m"}}});
-        store.put("blastradiuspolicies/short", policy);
-        let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
+        self.add(namespace("team"));
+        let pod = json!({"metadata": {"labels": {"app": "ledger"}},
+            "spec": {"containers": [{"name": "main", "image": "main"}], "nodeName": "node"}});
+        self.add(ready_pod("team/ledger-1", &pod));
+        self.add(blast_radius_policy("short", &json!({"limits": {"maxDuration": "1m"}})));
+
+        let chaos = json!({
             "spec": {"action": "pod-failure", "mode": "one", "duration": "10m",
                 "selector": {"namespaces": ["team"], "labelSelectors": {"app": "ledger"}}},
             "status": {"experiment": {"desiredPhase": "Run", "containerRecords": [
                 {"id": "team/ledger-1", "selectorKey": ".", "phase": "Injected", "injectedCount": 1}]}}});
-        store.put(CHAOS, chaos);
+        self.add(resource(CHAOS_MESH, "PodChaos", "team/outage", &chaos));
+    }
+
+    fn remove_runs(&self) {
+        self.remove_all(|object| object["kind"] == "ExperimentRun");
+    }
+
+    /// Forbids listing a resource across all namespaces.
+    fn forbid_list(&self, resource: &'static str) {
+        self.forbid(move |request| {
+            request.is_list()
+                && request.is_for(resource)
+                && !request.path().contains("/namespaces/")
+        });
+    }
+
+    /// Removes firebreak's kinds and its webhook.
+    fn uninstall_firebreak(&self) {
+        self.webhook.remove();
+        for kind in ["BlastRadiusPolicy", "SanctionedExperiment"] {
+            self.uninstall_crd(FIREBREAK, kind);
+        }
+        self.on(
+            |request| request.path().contains("firebreak.dev"),
+            Action::Respond(Reply::unknown_path()),
+        );
     }
 
     /// Returns an annotation of an object, or null.
     fn annotation(&self, path: &str, key: &str) -> Value {
-        self.store().objects[path]["metadata"]["annotations"][key].clone()
+        self.get(path).unwrap()["metadata"]["annotations"][key].clone()
     }
 
     /// Returns the names of the EmergencyStops.
     fn stops(&self) -> Vec<String> {
-        let store = self.store();
-        let names = store.objects.keys().filter_map(|it| it.strip_prefix("emergencystops/"));
-        names.map(str::to_owned).collect()
+        let stops = self.select(|object| object["kind"] == "EmergencyStop");
+        stops.iter().map(|stop| stop["metadata"]["name"].as_str().unwrap().to_owned()).collect()
     }
 
     fn command(&self, arguments: &[&str]) -> Command {
@@ -294,12 +210,8 @@ impl TestCluster {
         command.spawn().unwrap()
     }
 
-    /// Returns the path and spec of every run.
-    fn runs(&self) -> Vec<(String, Value)> {
-        let store = self.store();
-        let runs = store.objects.iter();
-        let runs = runs.filter(|(path, _)| path.contains("experimentruns"));
-        runs.map(|(path, run)| (path.clone(), run["spec"].clone())).collect()
+    fn runs(&self) -> Vec<Value> {
+        self.select(|object| object["kind"] == "ExperimentRun")
     }
 }
 
@@ -333,12 +245,13 @@ async fn run_is_created_in_the_given_or_context_namespace() {
         &["run", "team/pod-delete", "--dry-run"],
         &["run", "pod-delete", "-n", "team"],
     ] {
-        cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
+        cluster.remove_runs();
         let ended = cluster.run(args);
         assert_output(&ended, 0, &["team/pod-delete-", " created\n"]);
         assert!(ended.err.contains("`firebreak status team/pod-delete-"), "{}", ended.err);
-        let (path, spec) = cluster.runs().remove(0);
-        assert!(path.starts_with("namespaces/team/experimentruns/pod-delete-"));
+        let run = cluster.runs().remove(0);
+        let spec = &run["spec"];
+        assert!(path_of(&run).contains("/namespaces/team/experimentruns/pod-delete-"));
         assert_eq!(spec["experiment"], "pod-delete");
         assert_eq!(spec["dryRun"], args.contains(&"--dry-run"));
     }
@@ -359,7 +272,7 @@ async fn run_takes_the_next_name_if_another_started_in_the_same_second() {
 async fn status_shows_their_own_namespace_to_a_user_who_may_not_list_all_runs() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());
-    cluster.store().forbidden_list = Some("experimentruns");
+    cluster.forbid_list("experimentruns");
     assert_output(&cluster.run(&["status"]), 0, &["pod-delete-17 "]);
     assert_output(&cluster.run(&["status", "--all-namespaces"]), 2, &["pass your own --namespace"]);
     assert_output(&cluster.run(&["status", "--namespace", "team"]), 0, &["pod-delete-17 "]);
@@ -368,9 +281,12 @@ async fn status_shows_their_own_namespace_to_a_user_who_may_not_list_all_runs() 
 #[tokio::test(flavor = "multi_thread")]
 async fn create_timeout_warns_that_the_run_may_exist() {
     let cluster = TestCluster::start().await;
-    cluster.store().create_times_out = true;
+    cluster.on(
+        |request| request.method == Method::POST,
+        Action::ReplaceResponse(Reply::failure(504, "no")),
+    );
     for (args, code) in [(&["run", "pod-delete"][..], 2), (&["run", "pod-delete", "--wait"], 5)] {
-        cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
+        cluster.remove_runs();
         let expected = " may have been created despite the error; check with `firebreak status`";
         assert_output(&cluster.run(args), code, &["team/pod-delete-", expected]);
         assert_eq!(cluster.runs().len(), 1);
@@ -396,8 +312,12 @@ async fn not_found_error_suggests_similar_names() {
             "run team/pod-delete not found; similar names: team/pod-delete-17\n",
         ),
         (
+            &["approve", "pod-delete-1", "--by", "jane"],
+            "run team/pod-delete-1 not found; similar names: team/pod-delete-17\n",
+        ),
+        (
             &["approve", "pod-delete", "--by", "jane"],
-            "run team/pod-delete not found; similar names: team/pod-delete-17\n",
+            "SanctionedExperiment team/pod-delete does not have `approval: Once`; name one of its runs, as `firebreak status` lists them\n",
         ),
         (
             &["run", "team/pod-delete", "-n", "db"],
@@ -414,7 +334,7 @@ async fn not_found_error_suggests_similar_names() {
 async fn status_supports_all_namespaces_like_kubectl() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());
-    cluster.store().put("namespaces/db", json!({"apiVersion": "v1", "kind": "Namespace"}));
+    cluster.add(namespace("db"));
     for (args, expect_shown) in [
         (&["status", "-n", "db"][..], false),
         (&["status", "-A"], true),
@@ -484,7 +404,7 @@ async fn wait_maps_each_outcome_to_an_exit_code() {
         ("Skipped", "DryRun", 0),
         ("Error", "NotInjected", 5),
     ] {
-        cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
+        cluster.remove_runs();
         cluster.queue_statuses([closed_status(outcome, reason, "")]);
         let ended = cluster.run(&["run", "pod-delete", "--wait"]);
         assert_eq!(ended.code, Some(code), "{}", ended.describe());
@@ -506,13 +426,15 @@ async fn timeout_or_interrupt_reports_that_the_run_continues() {
             "did not finish within 100ms; the run continues: stop it with `firebreak stop team/pod-delete-",
         ],
     );
-    cluster.store().run_gets = 0;
-    cluster.store().objects.retain(|path, _| !path.contains("experimentruns"));
+    cluster.take_requests();
+    cluster.remove_runs();
     let mut child = cluster.spawn(&args[..3]);
     let started = Instant::now();
-    while cluster.store().run_gets < 2 {
+    let mut polls = 0;
+    while polls < 2 {
         assert!(started.elapsed() < Duration::from_mins(2), "the CLI did not poll the run");
         tokio::time::sleep(Duration::from_millis(20)).await;
+        polls += cluster.take_requests().into_iter().filter(is_run_get).count();
     }
     let mut kill = Command::new("kill");
     let kill = kill.args(["-INT", &child.id().to_string()]).status();
@@ -549,12 +471,12 @@ async fn stop_and_approve_write_to_the_cluster() {
     cluster.add_run("pod-delete-17", &preflight_status());
     let stop = cluster.run(&["stop", "team/pod-delete-17", "--reason", "a fire"]);
     assert_output(&stop, 0, &["team/pod-delete-17 is stopping\n"]);
-    let stopped = cluster.store().objects["namespaces/team/experimentruns/pod-delete-17"].clone();
+    let stopped = cluster.find("/namespaces/team/experimentruns/pod-delete-17");
     let reason = &stopped["metadata"]["annotations"]["firebreak.dev/stop-reason"];
     assert_eq!(reason, "a fire");
     let approve = cluster.run(&["approve", "pod-delete-17", "--by", "jane"]);
     assert_output(&approve, 0, &["team/pod-delete-17 approved by jane\n"]);
-    let (_, spec) = cluster.runs().remove(0);
+    let spec = &cluster.runs()[0]["spec"];
     assert_eq!((&spec["abort"], &spec["approvedBy"]), (&json!(true), &json!("jane")));
     // `stop --all` is idempotent.
     for _ in 0..2 {
@@ -577,7 +499,7 @@ async fn stop_and_approve_write_to_the_cluster() {
 async fn stop_all_works_if_a_scoped_stop_has_its_name() {
     let cluster = TestCluster::start().await;
     let part = json!({"spec": {"scope": {"database": {"kind": "StatefulSet", "name": "ledger"}}}});
-    cluster.store().put("emergencystops/stop-all", part);
+    cluster.add_stop("stop-all", &part);
     let ended = cluster.run(&["stop", "--all"]);
     assert_output(&ended, 0, &["EmergencyStop stop-all-", "no chaos is live\n"]);
     let status = cluster.run(&["status"]);
@@ -594,7 +516,7 @@ async fn stop_all_works_if_a_scoped_stop_has_its_name() {
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_all_works_twice_with_only_create_permission() {
     let cluster = TestCluster::start().await;
-    cluster.store().forbid_lists = true;
+    cluster.forbid(Request::is_list);
     for name in ["stop-all ", "stop-all-"] {
         let ended = cluster.run(&["stop", "--all", "--timeout", "0s"]);
         let created = format!("EmergencyStop {name}");
@@ -621,12 +543,11 @@ async fn stop_lists_unfinished_runs_and_leaves_finished_ones() {
 #[tokio::test(flavor = "multi_thread")]
 async fn unreachable_cluster_or_missing_crds_are_reported() {
     let cluster = TestCluster::start().await;
-    let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await.unwrap();
-    let server = format!("http://{}", listener.local_addr().unwrap());
-    cluster.dir.add("bare", &kubeconfig(&server));
-    tokio::spawn(async { axum::serve(listener, Router::<()>::new()).await });
-    // Nothing listens on this port.
-    cluster.dir.add("away", &kubeconfig("http://127.0.0.1:1"));
+    let bare = FakeApi::default();
+    bare.on(|_| true, Action::Respond(Reply::text(404, "")));
+    cluster.dir.add("bare", &team_kubeconfig(&bare.listen().await));
+    let closed = ClosedPort::reserve();
+    cluster.dir.add("away", &team_kubeconfig(&closed.url()));
     for args in [
         &["status"][..],
         &["stop", "--all"],
@@ -654,16 +575,17 @@ async fn status_report_fields_are_documented() {
     let stop = json!({"spec": {}, "status": {"stopping": 0, "stopped": 0, "objects": [
         {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "namespace": "team", "name": "outage",
             "state": "NotStoppable", "message": "forbidden", "command": "kubectl annotate"}]}});
-    cluster.store().put("emergencystops/incident", stop);
-    let mut paused = cluster.store().objects[CHAOS].clone();
+    cluster.add_stop("incident", &stop);
+    let mut paused = cluster.get(CHAOS).unwrap();
+    paused["metadata"]["name"] = json!("paused");
     paused["metadata"]["annotations"] = json!({PAUSE: "true", "firebreak.dev/stopped-by": "me"});
     (paused["spec"]["duration"], paused["status"]) =
         (Value::Null, json!({"experiment": {"desiredPhase": "Stop", "containerRecords": []}}));
-    cluster.store().put("namespaces/team/podchaos/paused", paused);
+    cluster.add(paused);
     let report = cluster.run(&["status", "--format", "json"]).json();
     assert_eq!(report["runs"][0]["name"], "pod-delete-17", "unfinished runs must come first");
     // Also cover the report in which one kind cannot be listed.
-    cluster.store().forbidden_list = Some("emergencystops");
+    cluster.forbid_list("emergencystops");
     let partial_report = cluster.run(&["status", "--format", "json"]).json();
     assert_documented(PAGE, "## `status --format json`", &[], &[report, partial_report]);
 }
@@ -673,7 +595,7 @@ async fn status_shows_runs_if_listing_stops_is_forbidden() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());
     cluster.run(&["stop", "--all"]);
-    cluster.store().forbidden_list = Some("emergencystops");
+    cluster.forbid_list("emergencystops");
     let status = cluster.run(&["status"]);
     let expected = "listing EmergencyStops is forbidden, so active stops cannot be shown";
     assert_output(&status, 2, &["team/pod-delete-17 ", expected]);
@@ -737,7 +659,7 @@ async fn watch_on_a_terminal_redraws_the_table() {
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_all_fails_if_a_kind_of_chaos_cannot_be_listed() {
     let cluster = TestCluster::start().await;
-    cluster.store().forbidden_list = Some("podchaos");
+    cluster.forbid_list("podchaos");
     let ended = cluster.run(&["stop", "--all", "--timeout", "0s"]);
     let expected = [
         "not verified: missing RBAC permission to list podchaos",
@@ -759,7 +681,7 @@ async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
     // Chaos Mesh confirms the recovery.
     let status = json!({"experiment": {"desiredPhase": "Stop", "containerRecords": [
         {"id": "team/ledger-1", "selectorKey": ".", "phase": "Not Injected", "injectedCount": 1}]}});
-    cluster.store().objects.get_mut(CHAOS).unwrap()["status"] = status;
+    cluster.edit(CHAOS, |object| object["status"] = status);
     assert_output(&stop(), 0, &["team/outage", "all chaos has stopped\n"]);
     assert_output(&cluster.run(&["resume"]), 0, &["outage stays paused\n", "--unpause"]);
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
@@ -771,7 +693,7 @@ async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
 async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
     let cluster = TestCluster::start().await;
     for name in ["incident", "stop-all", "stop-all-17", "stop-all-team"] {
-        cluster.store().put(&format!("emergencystops/{name}"), json!({"spec": {}}));
+        cluster.add_stop(name, &json!({"spec": {}}));
     }
     let expected = [
         "EmergencyStop stop-all released\n",
@@ -795,14 +717,14 @@ async fn resume_releases_only_the_stops_of_stop_all_or_the_named_one() {
 #[tokio::test(flavor = "multi_thread")]
 async fn resume_with_a_name_restarts_a_schedule_that_failures_stopped() {
     let cluster = TestCluster::start().await;
-    cluster.store().put("emergencystops/stop-all", json!({"spec": {}}));
+    cluster.add_stop("stop-all", &json!({"spec": {}}));
     let resumed_after = || cluster.annotation(EXPERIMENT, "firebreak.dev/resumed-after");
     let resume = |name| cluster.run(&["resume", name]);
     assert_output(&resume("pod-delete"), 0, &["team/pod-delete is not stopped by failures\n"]);
     assert_eq!(resumed_after(), Value::Null);
     cluster.add_run("pod-delete-16", &closed_status("Failed", "RecoveryDeadlineExceeded", ""));
     let status = json!({"consecutiveFailures": 1});
-    cluster.store().objects.get_mut(EXPERIMENT).unwrap()["status"] = status;
+    cluster.edit(EXPERIMENT, |object| object["status"] = status);
     assert_output(&resume("team/pod-delete"), 0, &["team/pod-delete resumed"]);
     assert_eq!(resumed_after(), NOW);
     let expected =
@@ -818,11 +740,9 @@ async fn status_fits_the_fault_and_passes_nothing_that_was_not_reported() {
     cluster.add_run("pod-delete-16", &json!({"phase": "Injecting", "checks": [lag]}));
     let expected = ["Lagging  Not checked", "Not measured yet", "Cluster:"];
     assert_output(&cluster.run(&["status", "pod-delete-16"]), 0, &expected);
-    for (path, run) in &mut cluster.store().objects {
-        if path.ends_with("/pod-delete-16") {
-            run["spec"]["frozen"] = json!({"hypothesis": "it restores", "native": {"restore": {}}});
-        }
-    }
+    let mut run = cluster.find("/pod-delete-16");
+    run["spec"]["frozen"] = json!({"hypothesis": "it restores", "native": {"restore": {}}});
+    cluster.put(run);
     for arguments in [&["status"][..], &["status", "pod-delete-16"]] {
         let output = cluster.run(arguments);
         assert_output(&output, 0, &["Restoring"]);
@@ -875,7 +795,7 @@ async fn status_report_keeps_the_keys_of_earlier_releases() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-16", &closed_status("Passed", "Recovered", "recovered"));
     let stop = json!({"spec": {"reason": "a fire"}, "status": {"stopping": 1, "stopped": 2}});
-    cluster.store().put("emergencystops/incident", stop);
+    cluster.add_stop("incident", &stop);
     let report = cluster.run(&["status", "--format", "json"]).json();
     let top = json!({"version": "firebreak.dev/report/v1", "unseen": []});
     let stop = json!({"name": "incident", "reason": "a fire", "everything": true, "stopping": 1, "stopped": 2});
@@ -894,7 +814,7 @@ async fn status_report_keeps_the_keys_of_earlier_releases() {
 #[tokio::test(flavor = "multi_thread")]
 async fn stop_and_status_claim_no_denials_while_the_webhook_is_down() {
     let cluster = TestCluster::start().await;
-    cluster.store().webhook_is_down = true;
+    cluster.webhook.remove();
     for command in [&["stop", "--all"][..], &["status"]] {
         let ended = cluster.run(command);
         assert_output(&ended, 0, &["nothing is enforced", "sync"]);
@@ -907,7 +827,7 @@ async fn one_chaos_object_is_stopped_listed_as_paused_and_resumed() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();
     let now = json!(jiff::Timestamp::now());
-    cluster.store().objects.get_mut(CHAOS).unwrap()["metadata"]["creationTimestamp"] = now;
+    cluster.edit(CHAOS, |object| object["metadata"]["creationTimestamp"] = now);
     assert_output(&cluster.run(&["stop", "PodChaos/team/outgae"]), 2, &["outage"]);
     let stop = ["stop", "team/outage", "--reason=drill", "--timeout=0s"];
     let stopping = cluster.run(&stop);
@@ -916,7 +836,7 @@ async fn one_chaos_object_is_stopped_listed_as_paused_and_resumed() {
     assert_eq!(cluster.annotation(CHAOS, PAUSE), "true");
     assert_eq!(cluster.stops(), [""; 0]);
     let recovered = json!({"desiredPhase": "Stop", "containerRecords": []});
-    cluster.store().objects.get_mut(CHAOS).unwrap()["status"]["experiment"] = recovered;
+    cluster.edit(CHAOS, |object| object["status"]["experiment"] = recovered);
     let restart = "firebreak resume PodChaos/team/outage";
     assert_output(&cluster.run(&["status"]), 0, &["run by me", "drill", restart]);
     let arguments: Vec<&str> = restart.split(' ').skip(1).collect();
@@ -928,8 +848,7 @@ async fn one_chaos_object_is_stopped_listed_as_paused_and_resumed() {
 async fn stop_of_a_namespace_or_database_leaves_other_chaos() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();
-    let namespace = json!({"apiVersion": "v1", "kind": "Namespace"});
-    cluster.store().put("namespaces/other", namespace);
+    cluster.add(namespace("other"));
     let stop = |scope: &[&str]| cluster.run(&[&["stop", "--timeout=0s"], scope].concat());
     assert_output(&stop(&["--all", "-n", "taem"]), 2, &["nothing was stopped"]);
     assert_output(&stop(&["--database", "team/pg"]), 2, &["team/pg not found"]);
@@ -944,18 +863,21 @@ async fn stop_of_a_namespace_or_database_leaves_other_chaos() {
 async fn chaos_whose_pause_chaos_mesh_refuses_is_deleted() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();
-    cluster.store().patch_refusal = Some(
-        "admission webhook \"vauth.kb.io\" denied the request: me is forbidden on namespace team",
+    let refusal =
+        "admission webhook \"vauth.kb.io\" denied the request: me is forbidden on namespace team";
+    cluster.on(
+        |request| request.method == Method::PATCH && request.path() == CHAOS,
+        Action::fail(403, refusal),
     );
     assert_output(&cluster.run(&["stop", "--all"]), 0, &["all chaos has stopped"]);
-    assert!(!cluster.store().objects.contains_key(CHAOS));
+    assert_eq!(cluster.get(CHAOS), None);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn chaos_is_listed_stopped_and_resumed_without_firebreak() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();
-    cluster.store().lacks_crds = true;
+    cluster.uninstall_firebreak();
     assert_output(&cluster.run(&["status"]), 0, &["firebreak is not installed", "team/outage"]);
     let stop = cluster.run(&["stop", "--all", "--timeout=0s"]);
     assert_output(&stop, 1, &["new chaos is not denied", "Stopping"]);
@@ -969,7 +891,7 @@ async fn chaos_is_listed_stopped_and_resumed_without_firebreak() {
 async fn empty_answer_names_its_source_and_a_misspelt_filter_is_an_error() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();
-    cluster.store().objects.remove(CHAOS);
+    cluster.remove(CHAOS);
     for (arguments, code, expected) in [
         ("status -n team", 0, "no chaos is live in namespace team of here (127.0.0.1"),
         ("status -n teem", 2, "namespace \"teem\" not found; did you mean `team`?"),
@@ -982,6 +904,6 @@ async fn empty_answer_names_its_source_and_a_misspelt_filter_is_an_error() {
     ] {
         assert_output(&cluster.run(&arguments.split(' ').collect::<Vec<_>>()), code, &[expected]);
     }
-    cluster.store().forbidden_list = Some("podchaos");
+    cluster.forbid_list("podchaos");
     assert_output(&cluster.run(&["status"]), 2, &["live chaos may be missing"]);
 }

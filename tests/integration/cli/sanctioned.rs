@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use crate::support::command::TempDir;
+use crate::support::objects::blast_radius_policy;
 use crate::support::source::{root, source};
 
 fn experiment(fault: &Value) -> Value {
@@ -82,8 +83,7 @@ fn plan_measures_the_runs_of_an_experiment() {
 fn review_finds_an_experiment_that_is_newly_denied() {
     let dir = files(&deletes(2));
     for (file, minimum) in [("before.json", 1), ("after.json", 3)] {
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": minimum}}});
+        let policy = blast_radius_policy("p", &json!({"limits": {"minHealthy": minimum}}));
         dir.add(file, &policy.to_string());
     }
     let versions = ["--from", "before.json", "--to", "after.json"];
@@ -209,8 +209,8 @@ fn documented_policy_allows_a_failover_but_not_by_eviction() {
 #[test]
 fn missing_backup_counts_in_no_command_if_the_run_takes_one() {
     let world = format!("--world={}", root().join("examples/world").display());
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"database": {"backup": {"maxAge": "1d"}}}}});
+    let policy =
+        blast_radius_policy("p", &json!({"limits": {"database": {"backup": {"maxAge": "1d"}}}}));
     let target = json!({"kind": "Cluster", "name": "pg-eu", "namespace": "databases"});
     for (before, is_stale) in [("Never", true), ("IfStale", false), ("Always", false)] {
         let dir = files(&experiment(&json!({"workload": null, "database": target,

@@ -7,8 +7,9 @@ use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use super::fleet::{Fleet, postgres};
-use crate::quick::model::inventory::facts::example_world;
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::examples::example_objects;
+use crate::support::objects::{FIREBREAK, resource};
 use crate::support::shop::{assert_output, kill_one};
 
 const NOW: &str = "2026-11-21T10:00:00Z";
@@ -16,11 +17,9 @@ const NOW: &str = "2026-11-21T10:00:00Z";
 /// The current context `eu` has the examples. `us` has the database `shop/orders`, an experiment, two runs
 /// and a denial.
 async fn fleet() -> Fleet {
-    let fleet = Fleet::start(&example_world(), &postgres("us", "orders", &json!({}), "")).await;
-    let put = |kind: &str, name: &str, mut object: Value| {
-        object["apiVersion"] = json!("firebreak.dev/v1alpha1");
-        object["kind"] = json!(kind);
-        fleet.us.put(kind, name, object);
+    let fleet = Fleet::start(&example_objects(), &postgres("us", "orders", &json!({}), "")).await;
+    let put = |kind: &str, name: &str, fields: Value| {
+        fleet.us.put(resource(FIREBREAK, kind, name, &fields));
     };
     put("SanctionedExperiment", "shop/drill", json!({"spec": {"hypothesis": "it holds"}}));
     for (name, phase) in [("shop/drill-1", "Closed"), ("shop/drill-2", "Active")] {

@@ -1,11 +1,10 @@
 //! `undelete` for the systems and accidents that no test with a real database covers.
 
-use std::collections::BTreeMap;
-
 use serde_json::{Value, json};
 
+use crate::support::fake_api::{FakeApi, LiveCluster};
 use crate::support::shop::assert_output;
-use crate::support::stored_cluster::StoredCluster;
+use crate::support::world::World;
 
 const GONE_AT: &str = "2026-11-21T09:00:00Z";
 
@@ -38,21 +37,20 @@ fn deleted(engine: &str, manifests: &[&Value], members: &[&str]) -> Vec<Value> {
     [page].into_iter().chain(members.iter().map(volume)).chain([namespace]).collect()
 }
 
-fn bind_and_start(objects: &mut BTreeMap<String, Value>) {
-    for object in objects.values_mut() {
-        let is_reserved = object["spec"]["claimRef"]["uid"].is_null();
-        match object["kind"].as_str().unwrap() {
-            "PersistentVolume" if is_reserved => object["status"]["phase"] = "Available".into(),
-            "PersistentVolumeClaim" => object["status"]["phase"] = "Bound".into(),
-            "Cluster" => object["status"]["readyInstances"] = 1.into(),
-            _ => {}
-        }
+/// Does to an object what its controller would.
+fn bind_and_start(object: &mut Value) {
+    let is_reserved = object["spec"]["claimRef"]["uid"].is_null();
+    match object["kind"].as_str().unwrap() {
+        "PersistentVolume" if is_reserved => object["status"]["phase"] = "Available".into(),
+        "PersistentVolumeClaim" => object["status"]["phase"] = "Bound".into(),
+        "Cluster" => object["status"]["readyInstances"] = 1.into(),
+        _ => {}
     }
 }
 
-async fn start(objects: Vec<Value>) -> StoredCluster {
-    let cluster = StoredCluster::start(objects).await;
-    cluster.control(bind_and_start);
+async fn start(objects: Vec<Value>) -> LiveCluster {
+    let cluster = LiveCluster::start(FakeApi::new(&World::new(objects))).await;
+    cluster.after_write(|api, _| api.edit_all(bind_and_start));
     cluster
 }
 
@@ -61,12 +59,12 @@ async fn volumes_come_back_by_their_names_when_the_records_are_gone() {
     let mut objects = deleted("etcd", &[&stateful_set()], &["db-0", "db-1", "db-2"]).split_off(1);
     let cluster = start(objects.clone()).await;
     assert_output(
-        &cluster.run("undelete shop/other --yes"),
+        &cluster.run_line("undelete shop/other --yes"),
         2,
         &["no volume has had a claim of that name"],
     );
     assert_output(
-        &cluster.run("undelete shop/db --yes"),
+        &cluster.run_line("undelete shop/db --yes"),
         0,
         &["No record of shop/db is left", "StatefulSet db"],
     );
@@ -82,11 +80,11 @@ async fn volumes_come_back_by_their_names_when_the_records_are_gone() {
     objects.push(of_successor);
     let ambiguous = start(objects).await;
     assert_output(
-        &ambiguous.run("undelete shop/db --yes"),
+        &ambiguous.run_line("undelete shop/db --yes"),
         1,
         &["get persistentvolumes db-0 later"],
     );
-    assert_eq!(ambiguous.writes(), [""; 0]);
+    assert_eq!(ambiguous.writes(), []);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -96,7 +94,7 @@ async fn xtradb_without_its_first_volume_gives_the_first_member_another_one() {
     objects[0]["spec"]["database"]["operatedBy"] = "PerconaXtraDBCluster db".into();
     objects.remove(1);
     let cluster = start(objects).await;
-    let output = cluster.run("undelete shop/db --yes");
+    let output = cluster.run_line("undelete shop/db --yes");
     assert_output(&output, 0, &["so that the data of db-pxc-1 starts first", "Secret db-secrets"]);
     assert!(!output.out.contains("every write"), "{}", output.out);
     assert_eq!(cluster.find("claims/data-db-pxc-0")["spec"]["volumeName"], "db-pxc-1");
@@ -110,11 +108,15 @@ async fn volume_on_a_missing_node_is_named_before_anything_changes() {
         {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["old"]}]}]}});
     objects.push(json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "new"}}));
     let cluster = start(objects).await;
-    assert_output(&cluster.run("undelete shop/db --yes"), 1, &["matches no node"]);
-    assert_eq!(cluster.writes(), [""; 0]);
+    assert_output(&cluster.run_line("undelete shop/db --yes"), 1, &["matches no node"]);
+    assert_eq!(cluster.writes(), []);
 
-    cluster.forbid("/nodes");
-    assert_output(&cluster.run("undelete shop/db --dry-run"), 0, &["nodes could not be listed"]);
+    cluster.forbid(|request| request.path().ends_with("/nodes"));
+    assert_output(
+        &cluster.run_line("undelete shop/db --dry-run"),
+        0,
+        &["nodes could not be listed"],
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -126,7 +128,7 @@ async fn engine_that_needs_a_person_gets_its_claims_and_its_steps_and_is_not_sta
         let mut objects = deleted(engine, &[&stateful_set()], &["db-0", "db-1", "db-2"]);
         objects[0]["spec"]["database"]["operatedBy"] = json!(operated_by);
         let cluster = start(objects).await;
-        let output = cluster.run("undelete shop/db --yes");
+        let output = cluster.run_line("undelete shop/db --yes");
         assert_output(&output, 0, &[step, "does not run yet", "which was db-2"]);
         assert!(!output.out.contains("every write"), "{}", output.out);
         assert_eq!(cluster.find("claims/data-db-2")["spec"]["volumeName"], "db-2");
@@ -146,7 +148,7 @@ async fn schedule_that_outlived_its_cluster_gets_a_new_backup() {
     objects[0]["spec"]["database"]["backup"] =
         json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
     let cluster = start(objects).await;
-    let output = cluster.run("undelete shop/db --yes");
+    let output = cluster.run_line("undelete shop/db --yes");
     let plan = ["create Cluster shop/db", "keep ScheduledBackup shop/nightly, which exists"];
     assert_output(&output, 0, &plan);
     assert_output(&output, 0, &["Cluster shop/db is back"]);
@@ -166,7 +168,11 @@ async fn earlier_backup_does_not_count_for_a_cluster_that_gets_a_new_backup_path
     objects[0]["spec"]["database"]["backup"] =
         json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
     let cluster = start(objects).await;
-    assert_output(&cluster.run("undelete shop/db --yes"), 0, &["Its backups go to a new path"]);
+    assert_output(
+        &cluster.run_line("undelete shop/db --yes"),
+        0,
+        &["Its backups go to a new path"],
+    );
     let annotations = &cluster.find("/clusters/db")["metadata"]["annotations"];
     assert_eq!(annotations["firebreak.dev/last-backup-time"], Value::Null);
 }
@@ -182,7 +188,7 @@ async fn log_is_replayed_on_the_backup_from_before_the_deletion_until_the_spec_c
         resource["metadata"]["generation"] = generation.into();
         let cluster =
             start(vec![resource.clone(), named("v1", "Service", "db-rw", &json!({}))]).await;
-        let output = cluster.run("restore shop/db");
+        let output = cluster.run_line("restore shop/db");
         assert_eq!(output.out.contains("to any time"), counts, "{}", output.describe());
     }
 }
@@ -194,7 +200,7 @@ async fn user_who_may_not_read_volumes_can_restore_to_a_time_before_the_deletion
     let mut objects = deleted("postgresql", &[&resource], &["db-1"]);
     objects[1]["metadata"]["creationTimestamp"] = "2026-11-01T00:00:00Z".into();
     let undeleted = start(objects).await;
-    assert_output(&undeleted.run("undelete shop/db --yes"), 0, &["is back"]);
+    assert_output(&undeleted.run_line("undelete shop/db --yes"), 0, &["is back"]);
 
     let mut resource = undeleted.find("/clusters/db");
     resource["metadata"]["creationTimestamp"] = "2026-11-21T10:00:00Z".into();
@@ -214,7 +220,7 @@ async fn user_who_may_not_read_volumes_can_restore_to_a_time_before_the_deletion
             claim["metadata"]["labels"] = json!({});
         }
         let cluster = start(vec![resource.clone(), pod.clone(), claim.clone()]).await;
-        let output = cluster.run("restore shop/db --to=2026-11-20T09:00:00Z --dry-run");
+        let output = cluster.run_line("restore shop/db --to=2026-11-20T09:00:00Z --dry-run");
         let is_refused = output.out.contains("cannot be restored to");
         assert_eq!(is_refused, !is_on_old_volume, "{}", output.describe());
     }
@@ -227,7 +233,7 @@ async fn database_whose_claims_were_deleted_after_it_has_one_row_that_says_kept(
     let mut objects = deleted("mysql", &[&stateful_set()], &["db-0"]);
     objects.push(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "HistoryPage", "spec": {"deletions": requests, "dropped": 0},
         "metadata": {"name": "deletions-2026-11-21", "labels": {"firebreak.dev/deletions-of": "20261121"}}}));
-    let table = start(objects).await.run("backups --deleted").out;
+    let table = start(objects).await.run_line("backups --deleted").out;
     let rows: Vec<&str> = table.lines().filter(|line| line.starts_with("shop")).collect();
     assert!(matches!(rows[..], [row] if row.contains(" kept ")), "{table}");
 }
@@ -240,7 +246,7 @@ async fn record_of_a_database_that_is_back_has_no_manifest_to_apply() {
         let record = &mut objects[0]["spec"]["database"];
         record["restored"] = is_back.into();
         record["backup"] = json!({"time": GONE_AT, "location": "s3://backups", "manifests": [resource.to_string()]});
-        let output = start(objects).await.run("backups --deleted shop/db");
+        let output = start(objects).await.run_line("backups --deleted shop/db");
         assert_output(&output, 0, &["s3://backups"]);
         assert_eq!(output.out.contains("It runs again"), is_back, "{}", output.out);
         for advice in ["kind: Cluster", "firebreak undelete shop/db"] {

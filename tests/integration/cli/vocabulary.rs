@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use regex::Regex;
 
 use crate::support::source::{ProjectFile, root, rust_sources, source};
+use crate::support::topology::risk_reasons;
 
 /// Directories whose code compares objects with string literals.
 const LITERAL_DIRS: [&str; 6] = [
@@ -121,7 +122,7 @@ fn vocabulary() -> BTreeSet<String> {
     let enum_sources = ENUM_DIRS.into_iter().flat_map(rust_sources).filter(is_non_test_code);
     strings.extend(enum_sources.flat_map(|it| variants(&code(&it))));
     // Annotations that accept a risk end in its reason.
-    strings.extend(crate::quick::risk::reasons().into_iter().map(|(name, _)| name));
+    strings.extend(risk_reasons().into_iter().map(|(name, _)| name));
     let profiles = std::fs::read_dir(root().join("profiles")).unwrap();
     let profiles = profiles.map(|it| std::fs::read_to_string(it.unwrap().path()).unwrap());
     for text in profiles.chain([source("policies/default.yaml").text]) {

@@ -120,7 +120,7 @@ fn start_leader(api: &FakeApi, interval: Duration) -> Clock {
 async fn missing_certificate_is_created_injected_and_served() {
     let api = FakeApi::default();
     // The Helm chart installs a placeholder instead of a certificate.
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     let cert = Arc::new(ServingCert::new(false));
     let now = clock(SignedDuration::ZERO);
     let reloader =
@@ -153,10 +153,10 @@ async fn missing_certificate_is_created_injected_and_served() {
 async fn ca_bundle_is_injected_into_the_mutating_webhook() {
     let api = FakeApi::default();
     let mutating = WEBHOOK_CONFIG.replace("validating", "mutating");
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     let mut mutating_config = configuration("\n");
     mutating_config["kind"] = json!("MutatingWebhookConfiguration");
-    api.put(&mutating, Some(mutating_config));
+    api.put(mutating_config);
     start_leader(&api, MINUTE);
     sleep(MINUTE / 2).await;
     let stored = api.get(&mutating).unwrap();
@@ -168,7 +168,7 @@ async fn ca_bundle_is_injected_into_the_mutating_webhook() {
 #[tokio::test(start_paused = true)]
 async fn unreadable_secret_is_reported_once_and_certificate_is_retained() {
     let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     let cert = Arc::new(ServingCert::new(false));
     let now = start_leader(&api, MINUTE);
     let reloader =
@@ -178,12 +178,12 @@ async fn unreadable_secret_is_reported_once_and_certificate_is_retained() {
     let served = cert.info().unwrap();
     let changes = cert.changes();
     let before = *changes.borrow();
-    let original = api.get(SECRET);
-    api.put(SECRET, Some(json!({"data": 5})));
+    let original = api.get(SECRET).unwrap();
+    api.patch(SECRET, &json!({"data": 5}));
     sleep(HOUR).await;
     assert_eq!(*changes.borrow(), before + 1);
     assert_eq!(cert.info(), Some(served));
-    api.put(SECRET, original);
+    api.put(original);
     sleep(2 * MINUTE).await;
     assert_eq!(*changes.borrow(), before + 2);
 }
@@ -193,7 +193,7 @@ async fn unreadable_secret_is_reported_once_and_certificate_is_retained() {
 #[tokio::test(start_paused = true)]
 async fn follower_creates_the_certificate_if_no_leader_does() {
     let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     let now = clock(SignedDuration::ZERO);
     let certs: Vec<Arc<ServingCert>> = (0..2).map(|_| Arc::new(ServingCert::new(false))).collect();
     for cert in &certs {
@@ -217,13 +217,13 @@ async fn follower_creates_the_certificate_if_no_leader_does() {
 #[tokio::test(start_paused = true)]
 async fn new_ca_does_not_sign_until_it_stays_in_the_ca_bundle() {
     let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     let now = start_leader(&api, MINUTE);
     sleep(MINUTE).await;
     let old = ca_bundle(&api, 0);
     let mut introduced = 0;
     for _ in 0..(80 * 30) {
-        api.put(WEBHOOK_CONFIG, Some(configuration(&old)));
+        api.put(configuration(&old));
         sleep(2 * MINUTE).await;
         introduced += u32::from(secret_entry(&api, "next-ca.crt").is_some());
         verify(&old, &secret_entry(&api, "tls.crt").unwrap(), now()).unwrap();
@@ -238,16 +238,16 @@ async fn new_ca_does_not_sign_until_it_stays_in_the_ca_bundle() {
 async fn injection_backs_off_when_reverted_and_preserves_other_cas() {
     let api = FakeApi::default();
     let other_ca = TestCa::new("others").pem();
-    api.put(WEBHOOK_CONFIG, Some(configuration(&other_ca)));
+    api.put(configuration(&other_ca));
     start_leader(&api, Duration::from_secs(10));
     sleep(MINUTE).await;
     assert!(ca_bundle(&api, 0).contains(other_ca.trim_end()));
     for _ in 0..360 {
-        api.put(WEBHOOK_CONFIG, Some(configuration(&other_ca)));
+        api.put(configuration(&other_ca));
         sleep(Duration::from_secs(10)).await;
     }
     let writes = api.writes();
-    let writes = writes.iter().filter(|(path, _)| path == WEBHOOK_CONFIG);
+    let writes = writes.iter().filter(|write| write.path == WEBHOOK_CONFIG);
     let writes = writes.count();
     assert!((6..=14).contains(&writes), "{writes} writes in an hour");
     sleep(HOUR).await;
@@ -265,7 +265,7 @@ async fn recreated_configuration_gets_the_ca_without_a_backoff() {
     for round in 0..10 {
         let mut recreated = configuration("\n");
         recreated["metadata"]["uid"] = json!(format!("uid-{round}"));
-        api.put(WEBHOOK_CONFIG, Some(recreated));
+        api.put(recreated);
         sleep(2 * interval).await;
         assert_eq!(verify(&ca_bundle(&api, 0), &leaf, now()), Ok(()), "round {round}");
     }
@@ -274,16 +274,16 @@ async fn recreated_configuration_gets_the_ca_without_a_backoff() {
 #[tokio::test(start_paused = true)]
 async fn deleted_or_corrupted_secret_is_restored() {
     let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     start_leader(&api, MINUTE);
     sleep(MINUTE).await;
     let leaf = secret_entry(&api, "tls.crt").unwrap();
-    api.put(SECRET, None);
+    api.remove(SECRET);
     sleep(2 * MINUTE).await;
     assert_eq!(secret_entry(&api, "tls.crt").as_ref(), Some(&leaf));
     let mut corrupted = api.get(SECRET).unwrap();
     corrupted["data"]["tls.key"] = to_base64("not a key");
-    api.put(SECRET, Some(corrupted));
+    api.put(corrupted);
     sleep(2 * MINUTE).await;
     assert_eq!(secret_entry(&api, "tls.crt").as_ref(), Some(&leaf));
     assert!(secret_entry(&api, "tls.key").unwrap().contains("PRIVATE KEY"));
@@ -293,7 +293,7 @@ async fn deleted_or_corrupted_secret_is_restored() {
 #[tokio::test(start_paused = true)]
 async fn not_yet_valid_certificate_is_reissued() {
     let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     let ahead = clock(SignedDuration::from_hours(16));
     let leader = tokio::spawn(reconcile_loop(secret_config(&api), ROTATION, ahead, MINUTE));
     sleep(MINUTE).await;
@@ -312,7 +312,7 @@ async fn not_yet_valid_certificate_is_reissued() {
 #[tokio::test(start_paused = true)]
 async fn nothing_is_written_in_steady_state() {
     let api = FakeApi::default();
-    api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+    api.put(configuration("\n"));
     start_leader(&api, MINUTE);
     sleep(2 * MINUTE).await;
     let before = api.writes().len();
@@ -326,7 +326,7 @@ mod long {
     #[tokio::test(start_paused = true)]
     async fn no_handshake_fails_during_ca_and_certificate_rotation() {
         let api = FakeApi::default();
-        api.put(WEBHOOK_CONFIG, Some(configuration("\n")));
+        api.put(configuration("\n"));
         let now = start_leader(&api, MINUTE);
         // A second concurrent leader is harmless.
         start_leader(&api, MINUTE + Duration::from_secs(7));

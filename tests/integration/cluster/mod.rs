@@ -5,4 +5,4 @@ pub(crate) mod configuration;
 pub(crate) mod metrics;
 pub(crate) mod tls;
 pub(crate) mod traces;
-pub(crate) mod watch;
+mod watch;

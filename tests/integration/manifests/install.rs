@@ -15,6 +15,7 @@ use firebreak::server::manifests::webhooks::{MatchConditionSupport, validating_c
 use serde_json::{Value, json};
 
 use crate::manifests::webhook_config::{as_string, assert_up_to_date, string_list};
+use crate::support::objects::yaml_documents;
 use crate::support::source::{root, source, sources};
 
 /// API group and resource of the objects that a cluster needs to start, as found in kube-system.
@@ -51,8 +52,7 @@ fn manifest_paths() -> Vec<String> {
 
 /// Returns the YAML documents of a file.
 pub(crate) fn documents(path: &str) -> Vec<Value> {
-    let documents = yaml::read(&source(path).text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    documents.map(|document| document.unwrap().value).collect()
+    yaml_documents(&source(path).text)
 }
 
 /// Returns all objects of the installation.

@@ -14,8 +14,9 @@ use serde_json::{Value, json};
 
 use super::compat::lost;
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::fake_api::{FakeApi, LiveCluster, path_of};
 use crate::support::source::source;
-use crate::support::stored_cluster::{StoredCluster, path_of};
+use crate::support::world::World;
 
 /// A time at which the overrides and the confirmation are valid.
 const NOW: &str = "--now=2027-01-02T15:23:00Z";
@@ -83,9 +84,9 @@ fn confirmation_keeps_its_author_and_its_time() {
 
 /// Runs a command against the stored objects. It finds records by their labels, so those are part of the format.
 async fn run_live(command: &str) -> CommandOutput {
-    let cluster = StoredCluster::start(objects()).await;
-    let output = cluster.run(command);
-    assert_eq!(cluster.writes(), [""; 0], "{command}");
+    let cluster = LiveCluster::start(FakeApi::new(&World::new(objects()))).await;
+    let output = cluster.run_line(command);
+    assert_eq!(cluster.writes(), [], "{command}");
     assert_eq!(output.code, Some(0), "{command}: {}", output.describe());
     output
 }

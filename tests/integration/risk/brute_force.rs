@@ -7,8 +7,9 @@ use std::collections::BTreeSet;
 use fastrand::Rng;
 use serde_json::{Value, json};
 
-use crate::quick::guard::blast::worst_case::{cases, seeds};
-use crate::quick::risk::{World, items};
+use crate::support::objects::items;
+use crate::support::seeds::{cases, seeds};
+use crate::support::world::World;
 
 struct Model {
     name: String,
@@ -122,7 +123,7 @@ fn node_zone_and_region_findings_match_brute_force() {
 #[test]
 fn no_wave_breaks_a_quorum_or_a_budget_or_evicts_a_primary() {
     for (seed, zones, models, world) in clusters() {
-        let order = world.run(&["--drain-order", "--wave-size=6", "-ojson"]).json();
+        let order = world.risks(&["--drain-order", "--wave-size=6", "-ojson"]).json();
         let mut seen: Vec<usize> =
             items(&order["blocked"]).iter().map(|blocked| ordinal(&blocked["node"])).collect();
         let is_blocked = |node: &usize| {

@@ -3,9 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use crate::quick::risk::NOW;
 use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source::root;
+use crate::support::topology::NOW;
 
 const CHECK: &str = "check chaos.yaml --world=world.yaml --policy=policy.yaml";
 const CHECK_BY_DEFAULT: &str = "check chaos.yaml --world=world.yaml";

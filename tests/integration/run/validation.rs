@@ -3,11 +3,13 @@
 
 use firebreak::base::object::Object;
 use firebreak::chaos::ReferencedObjects;
-use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::model::inventory::Inventory;
 use firebreak::run::pin;
 use firebreak::run::pin::{FENCE_ANNOTATION, PinError, RUN_LABEL, RunRef, Victim};
 use firebreak::run::sanctioned::CompiledExperiment;
 use serde_json::{Value, json};
+
+use crate::support::world::World;
 
 fn kill() -> Value {
     json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
@@ -378,8 +380,7 @@ fn cluster() -> Inventory {
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
     };
     let all = (0..3).flat_map(|at| [node(at), pod(at)]).chain([set]);
-    let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
-    Inventory::from_objects(&objects, Origin::Recorded)
+    World::new(all).inventory()
 }
 
 fn pinned(template: &Value) -> Result<Object, PinError> {

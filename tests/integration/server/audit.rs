@@ -25,6 +25,7 @@ use tokio::time::sleep;
 
 use crate::server::leader::clock;
 use crate::support::fake_api::FakeApi;
+use crate::support::objects::{FIREBREAK, ready_pod};
 
 /// Audit interval.
 const AUDIT_INTERVAL: Duration = Duration::from_mins(10);
@@ -67,10 +68,9 @@ impl ViewSource for FakeViewSource {
 }
 
 fn pod(index: u32) -> Value {
-    json!({"apiVersion": "v1", "kind": "Pod",
-        "metadata": {"name": format!("ledger-{index}"), "namespace": "shop", "labels": {"app": "ledger"}},
-        "spec": {"containers": [{"name": "c"}]},
-        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+    let fields =
+        json!({"metadata": {"labels": {"app": "ledger"}}, "spec": {"containers": [{"name": "c"}]}});
+    ready_pod(&format!("shop/ledger-{index}"), &fields)
 }
 
 fn policy(max_pods: u32) -> Value {
@@ -138,9 +138,18 @@ fn start_leader(api: &FakeApi, source: &Arc<FakeViewSource>, interval: &str) -> 
     Leader { api: api.clone(), task: tokio::spawn((auditor.leader_task())()), auditor }
 }
 
-fn set_crds_installed(api: &FakeApi, dialect: &ReportApi, installed: bool) {
-    for (_, plural) in dialect.kinds {
-        api.define(&format!("/apis/{}/{plural}", dialect.api_version()), installed);
+/// Returns an API server that has policies and exemptions, but no kind of report yet.
+fn api() -> FakeApi {
+    let api = FakeApi::default();
+    api.configure(|settings| settings.only_served_kinds = true);
+    api.serve(FIREBREAK, "BlastRadiusPolicy");
+    api.serve(FIREBREAK, "Exemption");
+    api
+}
+
+fn install_report_crds(api: &FakeApi, dialect: &ReportApi) {
+    for (kind, _) in dialect.kinds {
+        api.serve(&dialect.api_version(), kind);
     }
 }
 
@@ -169,10 +178,10 @@ async fn existing_objects_are_reported_in_the_preferred_report_api() {
     for (installed, used) in
         [(vec![open_reports, wg_policy], open_reports), (vec![wg_policy], wg_policy)]
     {
-        let api = FakeApi::default();
+        let api = api();
         let source = cluster();
         for dialect in installed {
-            set_crds_installed(&api, dialect, true);
+            install_report_crds(&api, dialect);
         }
         source.put(chaos("all", "all"));
         source.put(database());
@@ -198,13 +207,13 @@ async fn existing_objects_are_reported_in_the_preferred_report_api() {
 
 #[tokio::test(start_paused = true)]
 async fn failed_status_write_does_not_block_other_policies() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
     let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
     // The policy `production` is in the cache, but no longer exists when its status is written.
     let mut other = policy(1);
     other["metadata"]["name"] = json!("staging");
-    api.put(&path("staging"), Some(other));
+    api.put(other);
     sync_policy(&api, &source, "staging");
     let leader = start_leader(&api, &source, "10m");
     let views: Arc<dyn ViewSource> = source;
@@ -218,16 +227,16 @@ async fn failed_status_write_does_not_block_other_policies() {
 
 #[tokio::test(start_paused = true)]
 async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
     let path = |name: &str| format!("/apis/firebreak.dev/v1alpha1/blastradiuspolicies/{name}");
     // A limit that a later release might add.
     let mut later = policy(1);
     later["metadata"]["name"] = json!("later");
     later["spec"]["limits"]["maxMoons"] = json!(1);
-    api.put(&path("later"), Some(later));
+    api.put(later);
     sync_policy(&api, &source, "later");
-    api.put(&path("production"), Some(policy(1)));
+    api.put(policy(1));
     let leader = start_leader(&api, &source, "10m");
     let views: Arc<dyn ViewSource> = source;
     let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
@@ -243,12 +252,10 @@ async fn invalid_policy_is_reported_and_does_not_block_other_statuses() {
 
 #[tokio::test(start_paused = true)]
 async fn policy_status_is_not_rewritten_in_steady_state() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
-    let all = |plural: &str| format!("/apis/firebreak.dev/v1alpha1/{plural}");
-    api.define(&all("exemptions"), true);
-    let path = all("blastradiuspolicies/production");
-    api.put(&path, Some(policy(1)));
+
+    api.put(policy(1));
     let leader = start_leader(&api, &source, "10m");
     let views: Arc<dyn ViewSource> = source.clone();
     let leader_task = policy_status::leader_task(&api.client(), &views, &leader.auditor);
@@ -269,9 +276,9 @@ async fn policy_status_is_not_rewritten_in_steady_state() {
 
 #[tokio::test(start_paused = true)]
 async fn burst_of_policy_changes_causes_one_audit() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
-    set_crds_installed(&api, &REPORT_APIS[0], true);
+    install_report_crds(&api, &REPORT_APIS[0]);
     source.put(chaos("all", "all"));
     let _leader = start_leader(&api, &source, "10m");
     sleep(REAUDIT_DELAY).await;
@@ -286,10 +293,10 @@ async fn burst_of_policy_changes_causes_one_audit() {
 
 #[tokio::test(start_paused = true)]
 async fn report_is_written_only_when_its_results_change() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
     let [open_reports, _] = &REPORT_APIS;
-    set_crds_installed(&api, open_reports, true);
+    install_report_crds(&api, open_reports);
     source.put(chaos("all", "all"));
     let leader = start_leader(&api, &source, "10m");
     sleep(5 * AUDIT_INTERVAL).await;
@@ -312,10 +319,10 @@ async fn report_is_written_only_when_its_results_change() {
 
 #[tokio::test(start_paused = true)]
 async fn report_is_deleted_with_its_object_or_when_unmaintained() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
     let [open_reports, wg_policy] = &REPORT_APIS;
-    set_crds_installed(&api, wg_policy, true);
+    install_report_crds(&api, wg_policy);
     source.put(chaos("all", "all"));
     source.put(chaos("one", "one"));
     let leader = start_leader(&api, &source, "10m");
@@ -325,7 +332,7 @@ async fn report_is_deleted_with_its_object_or_when_unmaintained() {
     sleep(AUDIT_INTERVAL).await;
     assert_eq!(leader.report(wg_policy, "uid-one"), None);
     // Install the preferred report API.
-    set_crds_installed(&api, open_reports, true);
+    install_report_crds(&api, open_reports);
     sleep(AUDIT_INTERVAL).await;
     assert_eq!(leader.report(wg_policy, "uid-all"), None);
     assert!(leader.report(open_reports, "uid-all").is_some());
@@ -338,7 +345,7 @@ async fn report_is_deleted_with_its_object_or_when_unmaintained() {
 
 #[tokio::test(start_paused = true)]
 async fn policy_status_reports_missing_report_crds() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
     source.put(chaos("all", "all"));
     let leader = start_leader(&api, &source, "10m");
@@ -352,10 +359,10 @@ async fn policy_status_reports_missing_report_crds() {
 
 #[tokio::test(start_paused = true)]
 async fn existing_cron_job_is_reported_without_caching_credentials() {
-    let api = FakeApi::default();
+    let api = api();
     let source = cluster();
     let dialect = &REPORT_APIS[0];
-    set_crds_installed(&api, dialect, true);
+    install_report_crds(&api, dialect);
     let world = crate::manifests::install::documents("tests/data/ordinary/corpus-world.yaml");
     for object in world.into_iter().filter(|it| it["metadata"].is_object()) {
         source.put(object);

@@ -12,7 +12,7 @@ use tokio::sync::watch;
 use tokio::task::JoinHandle;
 use tokio::time::{Instant, sleep};
 
-use crate::support::fake_api::FakeApi;
+use crate::support::fake_api::{Action, FakeApi};
 
 const LEASE: &str = "/apis/coordination.k8s.io/v1/namespaces/firebreak/leases/firebreak";
 
@@ -136,11 +136,11 @@ async fn leader_that_cannot_renew_steps_down_before_the_lease_expires() {
     let first = start_replica(&api, "first", 0, &all);
     wait_until(|| first.leaders.count() == 1).await;
     sleep(Duration::from_mins(1)).await;
-    api.set_unresponsive(true);
+    let unresponsive = api.on(|_| true, Action::Hang);
     let elapsed = wait_until(|| first.leaders.count() == 0).await;
     assert!(elapsed < LeaseConfig::default().lease, "{elapsed:?}");
     sleep(Duration::from_mins(1)).await;
-    api.set_unresponsive(false);
+    unresponsive.remove();
     wait_until(|| first.leaders.count() == 1).await;
 }
 

@@ -15,7 +15,7 @@ use axum::routing::post;
 use firebreak::cluster::telemetry::metrics::metrics;
 use firebreak::server::connections::{ConnectionLimits, Listener, ListenerPhase};
 use firebreak::server::webhook::middleware::{MAX_BODY_BYTES, Middleware, with_middleware};
-use serde_json::Value;
+use serde_json::{Value, json};
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpStream;
 use tokio::sync::{Notify, Semaphore, watch};
@@ -23,7 +23,11 @@ use tokio::time::timeout;
 
 use crate::cluster::metrics::metric_value;
 use crate::support::command::{TempDir, firebreak_command};
+use crate::support::fake_api::kubeconfig;
+use crate::support::objects::{blast_radius_policy, namespace, resource};
+use crate::support::read_only::write_discarding_api;
 use crate::support::tls_client::{CertAndKey, TestCa, TlsClient};
+use crate::support::world::World;
 
 const LONG_TIMEOUT: Duration = Duration::from_mins(2);
 const SHORT_TIMEOUT: Duration = Duration::from_millis(50);
@@ -519,21 +523,28 @@ async fn verdict_logs_one_line_and_objects_and_keys_are_never_logged() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn deletion_of_a_member_that_the_cache_lacks_must_be_retried() {
     let pod = |ordinal: u32| {
-        serde_json::json!({"apiVersion": "v1", "kind": "Pod",
+        json!({"apiVersion": "v1", "kind": "Pod",
         "metadata": {"namespace": "db", "name": format!("etcd-{ordinal}"),
             "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "etcd", "controller": true}]},
         "spec": {"nodeName": "n1"}, "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
     };
-    let api = crate::cluster::watch::fake::fake();
-    api.put("StatefulSet", "db/etcd", serde_json::json!({"metadata": {"annotations": {"firebreak.dev/database": "etcd"}}, "spec": {"replicas": 3}}));
-    api.put("BlastRadiusPolicy", "keep", serde_json::json!({"spec": {"drains": {"judgeAs": "Maintenance"}, "limits": {"database": {"quorum": "Keep"}}}}));
-    api.put("Pod", "db/etcd-1", pod(1));
-    api.put("Pod", "db/etcd-2", pod(2));
+    let set = json!({"metadata": {"annotations": {"firebreak.dev/database": "etcd"}}, "spec": {"replicas": 3}});
+    let policy =
+        json!({"drains": {"judgeAs": "Maintenance"}, "limits": {"database": {"quorum": "Keep"}}});
+    let api = write_discarding_api(&World::new([
+        namespace("db"),
+        resource("v1", "Node", "n1", &json!({})),
+        resource("apps/v1", "StatefulSet", "db/etcd", &set),
+        blast_radius_policy("keep", &policy),
+        pod(1),
+        pod(2),
+    ]));
+    let config = kubeconfig(&api.listen().await).to_string();
     let ca = TestCa::new("test");
     let dir = cert_dir(&ca.issue("localhost"));
-    let mut server = ServerProcess::with_kubeconfig(&dir, &api.listen_for_server().await, &[]);
+    let mut server = ServerProcess::with_kubeconfig(&dir, &config, &[]);
     server.wait_for_log("loaded serving certificate");
-    let review = serde_json::json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
+    let review = json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview",
         "request": {"uid": "a-uid", "kind": {"group": "", "version": "v1", "kind": "Pod"}, "operation": "DELETE", "dryRun": true,
             "namespace": "db", "name": "etcd-0", "userInfo": {"username": "engineer"}, "oldObject": pod(0)}});
     for expected in ["retry in a few seconds", "\"allowed\":true"] {
@@ -550,6 +561,6 @@ async fn deletion_of_a_member_that_the_cache_lacks_must_be_retried() {
         };
         let result = timeout(LONG_TIMEOUT, answered).await;
         assert!(result.is_ok(), "{expected}: {body}");
-        api.put("Pod", "db/etcd-0", pod(0));
+        api.put(pod(0));
     }
 }

@@ -12,216 +12,44 @@
 //! `text expected` lists the additions and messages. The patch is then applied and the result
 //! submitted again, which must add nothing.
 
-use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use firebreak::backup::{
-    self, ClusterLookup, Defaults, Injection, InjectionContext, MAX_WARNING_LEN, Schema,
-    SecretState,
-};
+use firebreak::backup::{self, Defaults, InjectionContext, MAX_WARNING_LEN, Schema};
 use firebreak::base::object::Object;
-use firebreak::base::request::{Operation, Request};
-use serde_json::{Map, Value, json};
+use firebreak::base::request::{Operation, Request, User};
+use serde_json::json;
 
-use crate::quick::guard::judge::spec::{
-    Block, Section, account, assert_spec_files, objects, option, sections,
+use crate::support::injection::{
+    Lookup, inject_checked, operator_accounts, render_injection, schema_from_lines,
 };
+use crate::support::objects::object;
 use crate::support::source;
-
-/// Cluster objects that injection can look up in a test.
-#[derive(Debug, Clone, Default)]
-pub(crate) struct World {
-    pub(crate) objects: Vec<Object>,
-    pub(crate) unreached: bool,
-}
-
-impl ClusterLookup for World {
-    fn namespace(&self, name: &str) -> Option<Object> {
-        let found =
-            self.objects.iter().find(|it| it.is("", "Namespace") && it.reference().name == name);
-        let plain =
-            || object(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}));
-        Some(found.cloned().unwrap_or_else(plain))
-    }
-
-    fn objects(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
-        let here = |it: &&Object| namespace.is_empty() || it.reference().namespace == namespace;
-        let found = self.objects.iter().filter(|it| it.is(group, kind)).filter(here);
-        Some(found.cloned().collect())
-    }
-
-    fn secret(&self, namespace: &str, name: &str) -> SecretState {
-        let mut secrets = self.objects.iter().filter(|it| it.is("", "Secret"));
-        let found = secrets.find(|it| {
-            let it = it.reference();
-            it.name == name && (it.namespace.is_empty() || it.namespace == namespace)
-        });
-        let Some(found) = found else {
-            return SecretState::Absent;
-        };
-        let keys = found.value()["data"].as_object();
-        SecretState::Present(keys.into_iter().flat_map(Map::keys).cloned().collect::<BTreeSet<_>>())
-    }
-
-    fn is_reachable(&self, _: &str) -> bool {
-        !self.unreached
-    }
-}
-
-pub(crate) fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
-
-/// Returns the patterns that match operator ServiceAccounts.
-pub(crate) fn operators() -> Vec<String> {
-    vec!["system:serviceaccount:*:*-operator".to_owned()]
-}
+use crate::support::spec::{Block, Section, assert_spec_files, block_option, sections};
+use crate::support::world::World;
 
 #[derive(Debug, Clone, Default)]
 struct Fixture {
     level: usize,
-    world: World,
+    lookup: Lookup,
     defaults: Vec<Object>,
     schema: Option<Schema>,
 }
 
-/// Builds a JSON schema from lines of the form `path: type`.
-pub(crate) fn schema(text: &str) -> Option<Value> {
-    if text.trim() == "none" {
-        return None;
-    }
-    let mut root = json!({"type": "object"});
-    for line in text.lines().filter(|line| !line.trim().is_empty()) {
-        let (path, kind) = line.split_once(": ").unwrap_or_else(|| panic!("{line}"));
-        let mut at = &mut root;
-        for part in path.trim().split('.') {
-            let name = part.trim_end_matches(['!', '[', ']', '{', '}']);
-            if part.ends_with('!') {
-                let required = at.as_object_mut().unwrap().entry("required");
-                required.or_insert(json!([])).as_array_mut().unwrap().push(json!(name));
-            }
-            at = &mut at["properties"][name];
-            if part.ends_with("[]") {
-                at["type"] = json!("array");
-                at = &mut at["items"];
-            } else if part.ends_with("{}") {
-                at["type"] = json!("object");
-                at = &mut at["additionalProperties"];
-            }
-            if at["type"].is_null() {
-                *at = json!({"type": "object"});
-            }
-        }
-        let (kind, variants) = kind.split_once('=').unwrap_or((kind, ""));
-        at["type"] = json!(kind.trim());
-        if !variants.is_empty() {
-            at["enum"] = variants.split_whitespace().collect();
-        }
-    }
-    Some(root)
-}
-
 fn request(section: &Section, text: &str) -> Option<Request> {
     let block = |name: &str| section.blocks.iter().find(|block| block.info.starts_with(name));
-    let first = |block: &Block| objects(&text[block.range.clone()], &section.name).remove(0);
+    let first = |block: &Block| World::from_yaml(&text[block.range.clone()]).to_objects().remove(0);
     let database = block("yaml database")?;
-    let user = option(Some(database), "user=").unwrap_or("engineer");
-    let mut request = Request::create(first(database), account(user));
-    let namespace = option(Some(database), "namespace=").unwrap_or("shop");
+    let user = block_option(Some(database), "user=").unwrap_or("engineer");
+    let mut request = Request::create(first(database), User::named(user));
+    let namespace = block_option(Some(database), "namespace=").unwrap_or("shop");
     namespace.clone_into(&mut request.target.namespace);
     if let Some(before) = block("yaml before") {
         request.operation = Operation::Update;
         request.old_object = Some(first(before));
     }
     Some(request)
-}
-
-/// Shortens firebreak's annotation, which repeats the injected values. Other values are unchanged.
-fn without_recorded_values(value: &Value) -> Value {
-    let record = value.as_str().map(serde_json::from_str::<Map<_, _>>);
-    let Some(Ok(mut record)) = record else {
-        return value.clone();
-    };
-    record.remove("spec");
-    json!(json!(record).to_string())
-}
-
-/// Renders the patch and messages in the format of `text expected`.
-pub(crate) fn render(injection: &Injection) -> String {
-    let mut text = String::new();
-    for operation in json!(injection.patch).as_array().unwrap() {
-        let [op, path] = ["op", "path"].map(|key| operation[key].as_str().unwrap());
-        writeln!(text, "{op} {path}").unwrap();
-        let yaml = operation.get("value").map(without_recorded_values);
-        let yaml = yaml.map(|it| serde_saphyr::to_string(&it).unwrap());
-        let yaml = yaml.unwrap_or_default();
-        for line in yaml.trim_end().lines() {
-            writeln!(text, "  {line}").unwrap();
-        }
-    }
-    for warning in &injection.warnings {
-        assert!(warning.len() <= MAX_WARNING_LEN && !warning.contains('\n'), "{warning}");
-        writeln!(text, "warning: {warning}").unwrap();
-    }
-    if let Some(left) = &injection.left {
-        writeln!(text, "left: {}", left.why.name()).unwrap();
-    }
-    text
-}
-
-/// Runs injection, and asserts that it is deterministic, idempotent, and changes only missing
-/// fields and those that were injected earlier.
-pub(crate) fn inject_checked(
-    request: &Request,
-    defaults: &Defaults,
-    context: &InjectionContext<'_>,
-) -> Injection {
-    let injection = backup::inject(request, defaults, context);
-    assert_eq!(
-        injection,
-        backup::inject(request, defaults, context),
-        "injection is not deterministic"
-    );
-    let object = request.object.as_ref().unwrap();
-    let after = injection.applied(object).expect("patch should apply");
-    let earlier = injected_pointers(request.old_object.as_ref().unwrap_or(object));
-    assert_only_adds(object.value(), &after, "", &earlier);
-    let mut again = request.clone();
-    again.object = Some(self::object(after));
-    let again = backup::inject(&again, defaults, context);
-    assert!(again.patch.is_empty(), "injection is not idempotent: {}", render(&again));
-    injection
-}
-
-fn injected_pointers(database: &Object) -> Vec<String> {
-    let record = database.annotation(backup::ANNOTATION).unwrap_or_default();
-    let record: Value = serde_json::from_str(record).unwrap_or_default();
-    serde_json::from_value(record["added"].clone()).unwrap_or_default()
-}
-
-/// Asserts that every value in `before` is unchanged in `after`, except empty ones, firebreak's
-/// annotation, and the fields at the pointers `injected`.
-fn assert_only_adds(before: &Value, after: &Value, path: &str, injected: &[String]) {
-    match before {
-        _ if injected.iter().any(|it| it == path) => {}
-        Value::Null => {}
-        _ if [json!([]), json!({})].contains(before) && (after.is_array() || after.is_object()) => {
-        }
-        Value::Object(map) if !map.is_empty() => {
-            for (key, value) in map.iter().filter(|(key, _)| *key != backup::ANNOTATION) {
-                assert_only_adds(value, &after[key], &format!("{path}/{key}"), injected);
-            }
-        }
-        Value::Bool(_)
-        | Value::Number(_)
-        | Value::String(_)
-        | Value::Array(_)
-        | Value::Object(_) => {
-            assert_eq!(before, after, "{path}");
-        }
-    }
 }
 
 fn lines(each: impl Iterator<Item = String>) -> String {
@@ -240,14 +68,14 @@ fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
         let notes = defaults.all().iter().flat_map(backup::CompiledDefaults::caveats);
         return lines(notes.map(|note| format!("note: {note}")));
     };
-    let operators = operators();
+    let operators = operator_accounts();
     let context = InjectionContext {
         schema: fixture.schema.as_ref(),
-        around: &fixture.world,
+        around: &fixture.lookup,
         operators: &operators,
     };
     let injection = inject_checked(request, &defaults, &context);
-    let mut text = render(&injection);
+    let mut text = render_injection(&injection);
     let mut after = injection.applied(request.object.as_ref().unwrap()).unwrap();
     after["metadata"]["namespace"] = json!(request.target.namespace);
     let after = object(after);
@@ -267,7 +95,7 @@ fn run_case(fixture: &Fixture, request: Option<&Request>) -> String {
         }
         Err(_) => {}
     }
-    if let Some(reason) = backup::unprotected_reason(&after, &fixture.world) {
+    if let Some(reason) = backup::unprotected_reason(&after, &fixture.lookup) {
         writeln!(text, "unprotected: {reason}").unwrap();
     }
     text
@@ -289,13 +117,15 @@ fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
         for block in &section.blocks {
             let inner = &text[block.range.clone()];
             match block.info.as_str() {
-                "yaml world" => fixture.world.objects.extend(objects(inner, &section.name)),
-                "yaml defaults" => fixture.defaults = objects(inner, &section.name),
-                "yaml defaults unreached" => {
-                    fixture.defaults = objects(inner, &section.name);
-                    fixture.world.unreached = true;
+                "yaml world" => {
+                    fixture.lookup.world.objects.extend(World::from_yaml(inner).objects)
                 }
-                "text schema" => fixture.schema = schema(inner).map(Schema::new),
+                "yaml defaults" => fixture.defaults = World::from_yaml(inner).to_objects(),
+                "yaml defaults unreached" => {
+                    fixture.defaults = World::from_yaml(inner).to_objects();
+                    fixture.lookup.unreached = true;
+                }
+                "text schema" => fixture.schema = schema_from_lines(inner).map(Schema::new),
                 _ => {}
             }
         }
@@ -334,6 +164,6 @@ fn shipped_defaults_match_their_documentation() {
     let docs = docs.map(|doc| doc.with_extension("md"));
     assert_spec_files(&docs, |doc| {
         let shipped = fs::read_to_string(doc.with_extension("yaml")).unwrap();
-        check(doc, &objects(&shipped, "the defaults"))
+        check(doc, &World::from_yaml(&shipped).to_objects())
     });
 }

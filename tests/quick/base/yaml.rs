@@ -7,29 +7,7 @@ use firebreak::base::yaml;
 use firebreak::base::yaml::{Document, SyntaxError};
 use serde_json::{Value, json};
 
-/// A manifest that uses a range of YAML syntax.
-pub(crate) const POD_CHAOS: &str = "\
-# Source: chart/templates/kill.yaml
-apiVersion: chaos-mesh.org/v1alpha1
-kind: PodChaos
-metadata:
-  name: kill
-  labels: {app.kubernetes.io/name: x, team: db}
-spec:
-  action: pod-kill # a comment
-  mode: all
-  selector:
-    namespaces: [payments, billing]
-    expressionSelectors:
-    - key: tier
-      operator: In
-      values:
-        - database
-  note: |
-    mode: one
-    # no comment
-  duration: \"5m\"
-";
+use crate::support::examples::POD_CHAOS;
 
 fn documents(text: &str) -> Vec<Result<Document, SyntaxError>> {
     yaml::read(text, yaml::MAX_DOCUMENT_BYTES)

@@ -2,12 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use firebreak::base::object::{Field, Object};
+use firebreak::base::object::Field;
 use firebreak::chaos::chaos_mesh::selector::{Installation, mode, selection};
 use firebreak::chaos::{Mode, Selection, Unreadable};
-use firebreak::model::inventory::{Candidates, Inventory, Origin, SelectionTime};
+use firebreak::model::inventory::{Candidates, Inventory, SelectionTime};
 use serde::Deserialize;
 use serde_json::{Value, json};
+
+use crate::support::world::World;
 
 /// A recorded result.
 #[derive(Debug, Deserialize)]
@@ -63,11 +65,7 @@ fn recorded_cases() -> Vec<RecordedCase> {
 }
 
 fn world() -> Inventory {
-    let list: Value =
-        serde_json::from_str(include_str!("../../data/chaos-mesh-selection/world.json")).unwrap();
-    let items = list["items"].as_array().unwrap().iter();
-    let objects: Vec<Object> = items.map(|item| Object::new(item.clone()).unwrap()).collect();
-    Inventory::from_objects(&objects, Origin::Recorded)
+    World::load("tests/data/chaos-mesh-selection/world.json").inventory()
 }
 
 fn names(world: &Inventory, candidates: &Candidates) -> BTreeSet<String> {

@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use firebreak::base::object::Object;
 use firebreak::chaos;
 use firebreak::chaos::{Experiment, FaultTarget, ReferencedObjects, Target, Unreadable};
-use firebreak::model::inventory::{Inventory, Origin, SelectionTime};
+use firebreak::model::inventory::{Inventory, SelectionTime};
 use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
+
+use crate::support::world::World;
 
 /// A recorded result.
 #[derive(Debug, Deserialize)]
@@ -69,11 +71,7 @@ fn recorded_cases() -> Vec<RecordedCase> {
 }
 
 fn world() -> Inventory {
-    let text = include_str!("../../data/litmus-selection/world.json");
-    let list: Value = serde_json::from_str(text).unwrap();
-    let items = list["items"].as_array().unwrap().iter();
-    let objects: Vec<Object> = items.map(|item| Object::new(item.clone()).unwrap()).collect();
-    Inventory::from_objects(&objects, Origin::Recorded)
+    World::load("tests/data/litmus-selection/world.json").inventory()
 }
 
 /// Strips the namespace from each name.

@@ -5,6 +5,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::objects::resource;
 
 const FILLERS: usize = 12;
 const CNPG: &str = "postgresql.cnpg.io/v1";
@@ -23,44 +24,45 @@ fi
 cat "$output"
 "#;
 
-fn object(api_version: &str, kind: &str, name: &str, spec: &Value) -> Value {
-    json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec})
+/// Returns an object without a namespace.
+fn with_spec(api_version: &str, kind: &str, name: &str, spec: &Value) -> Value {
+    resource(api_version, kind, name, &json!({"spec": spec}))
 }
 
 fn web(replicas: u32) -> Value {
     let labels = json!({"app": "web"});
     let pod = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "web"}]}});
     let spec = json!({"replicas": replicas, "selector": {"matchLabels": labels}, "template": pod});
-    object("apps/v1", "Deployment", "web", &spec)
+    with_spec("apps/v1", "Deployment", "web", &spec)
 }
 
 fn database(instances: u32) -> Value {
-    object(CNPG, "Cluster", "pg", &json!({"instances": instances, "storage": {"size": "1Gi"}}))
+    with_spec(CNPG, "Cluster", "pg", &json!({"instances": instances, "storage": {"size": "1Gi"}}))
 }
 
 fn kill(namespace: &str, labels: &Value) -> Value {
     let selector = json!({"namespaces": [namespace], "labelSelectors": labels});
     let spec = json!({"action": "pod-kill", "mode": "one", "selector": selector});
-    object("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &spec)
+    with_spec("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &spec)
 }
 
 fn dump(database: &str) -> Value {
     let container = json!({"name": "dump", "image": "example/dump"});
     let pod = json!({"spec": {"containers": [container], "restartPolicy": "Never"}});
     let spec = json!({"schedule": "0 2 * * *", "jobTemplate": {"spec": {"template": pod}}});
-    let mut job = object("batch/v1", "CronJob", "dump", &spec);
+    let mut job = with_spec("batch/v1", "CronJob", "dump", &spec);
     job["metadata"]["annotations"] = json!({"firebreak.dev/backs-up": database});
     job
 }
 
 fn schedule(namespace: &str) -> Value {
     let spec = json!({"schedule": "0 2 * * *", "template": {"includedNamespaces": [namespace]}});
-    object("velero.io/v1", "Schedule", "nightly", &spec)
+    with_spec("velero.io/v1", "Schedule", "nightly", &spec)
 }
 
 fn policy(percent: u32) -> Value {
     let spec = json!({"protects": {"namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "front"}}}, "limits": {"maxSharePercent": percent}});
-    object("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "share", &spec)
+    with_spec("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "share", &spec)
 }
 
 struct Repository {
@@ -108,7 +110,7 @@ impl Repository {
         for entry in std::fs::read_dir(this.dir.path().join("apps")).unwrap() {
             let name = entry.unwrap().file_name().into_string().unwrap();
             let spec = json!({"path": format!("./apps/{name}"), "prune": true, "images": [{"name": "web", "newTag": "1"}]});
-            deployers.push(object(FLUX, "Kustomization", &name, &spec).to_string());
+            deployers.push(with_spec(FLUX, "Kustomization", &name, &spec).to_string());
         }
         this.dir.add("deployers/all.yaml", &deployers.join("\n---\n"));
         this.set_tag("2");
@@ -120,7 +122,7 @@ impl Repository {
         let patch = json!([{"op": "replace", "path": "/spec/images/0/newTag", "value": tag}]);
         let patch = json!({"target": {"kind": "Kustomization"}, "patch": patch.to_string()});
         let spec = json!({"path": "./deployers", "patches": [patch]});
-        self.write("sync/top.yaml", &object(FLUX, "Kustomization", "top", &spec));
+        self.write("sync/top.yaml", &with_spec(FLUX, "Kustomization", "top", &spec));
     }
 
     fn write(&self, name: &str, content: &Value) {
@@ -309,7 +311,7 @@ fn chaos_that_can_reach_a_node_has_everything_rendered() {
     let repository = Repository::new();
     let spec = json!({"mode": "one", "duration": "1m", "selector": {"namespaces": ["front"]},
         "stressors": {"memory": {"workers": 1, "size": "8GB"}}});
-    let chaos = object("chaos-mesh.org/v1alpha1", "StressChaos", "stress", &spec);
+    let chaos = with_spec("chaos-mesh.org/v1alpha1", "StressChaos", "stress", &spec);
     repository.application("drills", &[chaos]);
     repository.commit();
     repository.application("filler-0", &[web(5)]);

@@ -6,9 +6,11 @@ use firebreak::cluster::k8s::resources::resources;
 use regex::Regex;
 use serde_json::{Value, json};
 
-use super::{NOW, items};
 use crate::support::command::{CommandOutput, firebreak_command};
+use crate::support::objects::items;
 use crate::support::source::{root, source};
+use crate::support::topology::NOW;
+use crate::support::upstream_crds::crds;
 
 fn run(case: &str, arguments: &str) -> CommandOutput {
     let arguments: Vec<&str> = arguments.split(' ').chain([NOW]).collect();
@@ -154,7 +156,7 @@ fn shipped_profiles_and_roles_name_the_plurals_of_the_crds() {
 #[ignore = "needs upstream"]
 fn built_in_operators_have_the_plurals_of_their_crds() {
     let mut checked = 0;
-    for crd in crate::quick::model::inventory::upstream_schemas::crds() {
+    for crd in crds() {
         let spec = &crd["spec"];
         for known in resources()
             .filter(|known| spec["group"] == known.group && spec["names"]["kind"] == known.kind)

@@ -5,9 +5,11 @@ use firebreak::chaos::ReferencedObjects;
 use firebreak::run::sanctioned::CompiledExperiment;
 use serde_json::json;
 
-use super::{CNPG, NOW, World, items};
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::objects::items;
 use crate::support::source::root;
+use crate::support::topology::{CNPG, NOW};
+use crate::support::world::World;
 
 fn on_examples(arguments: &[&str]) -> CommandOutput {
     let inputs = ["--world=examples/world", "--world=src/cli/report/assets/demo/history.yaml", NOW];
@@ -106,10 +108,10 @@ fn flags_select_gate_and_reject() {
         ("--drain-order", 0, "Wave 2 (forecast)\n  drain n1\nWave 3"),
         ("--drain-order -osarif", 2, "only the formats"),
     ] {
-        assert_shows(&world.run(&arguments.split(' ').collect::<Vec<_>>()), code, text);
+        assert_shows(&world.risks(&arguments.split(' ').collect::<Vec<_>>()), code, text);
     }
     for flag in ["--all", "-otable", "--explain", "-omarkdown"] {
-        let text = world.run(&[flag]).out;
+        let text = world.risks(&[flag]).out;
         assert!(
             text.contains("forged") && !text.contains("\n::") && !text.contains('\u{1b}'),
             "{text}"
@@ -122,11 +124,11 @@ fn flags_select_gate_and_reject() {
 fn live_chaos_counts_for_lose_but_is_no_finding() {
     let mut world = World::with_zones(&[0, 1, 2]);
     world.galera("mysql", &[0, 1, 2]);
-    assert_shows(&world.run(&["--lose=node/n0"]), 0, "stalls writes");
+    assert_shows(&world.risks(&["--lose=node/n0"]), 0, "stalls writes");
     let spec = json!({"action": "pod-failure", "mode": "all", "duration": "1h", "selector": {"pods": {"db": ["mysql-1"]}}});
-    world.add("chaos-mesh.org/v1alpha1", "PodChaos", "live", json!({"spec": spec}));
-    assert_shows(&world.run(&["--lose=node/n0"]), 1, "takes the quorum");
-    assert_shows(&world.run(&["--drain-order"]), 1, "Blocked: n0");
+    world.add_to_db("chaos-mesh.org/v1alpha1", "PodChaos", "live", json!({"spec": spec}));
+    assert_shows(&world.risks(&["--lose=node/n0"]), 1, "takes the quorum");
+    assert_shows(&world.risks(&["--drain-order"]), 1, "Blocked: n0");
     assert_eq!(world.reasons("NodeLoss"), "NodeLossStallsWrites");
 }
 

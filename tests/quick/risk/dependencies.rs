@@ -2,9 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::{NOW, World};
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::objects::blast_radius_policy;
 use crate::support::shop::assert_output;
+use crate::support::topology::NOW;
+use crate::support::world::World;
 
 impl World {
     /// Adds a workload whose pods have these labels too.
@@ -34,17 +36,19 @@ impl World {
             world.store(member, &csi);
         }
         world.labelled("osd", osd_nodes, &json!({"app": "rook-ceph-osd"}));
-        world.add("ceph.rook.io/v1", "CephBlockPool", "blocks", json!({"spec": pool}));
+        world.add_to_db("ceph.rook.io/v1", "CephBlockPool", "blocks", json!({"spec": pool}));
         world
     }
 
     /// Judges the kill of all pods with a label, under a policy with these limits for databases.
     fn kill(&self, labels: &Value, limits: &Value) -> CommandOutput {
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": self.0});
+        let list = self.to_list();
         let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "metadata": {"name": "kill", "namespace": "db"},
             "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["db"], "labelSelectors": labels}}});
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "databases"},
-            "spec": {"protects": {"databases": ["*"]}, "limits": {"database": limits}}});
+        let policy = blast_radius_policy(
+            "databases",
+            &json!({"protects": {"databases": ["*"]}, "limits": {"database": limits}}),
+        );
         let files = [
             ("world.json", &*list.to_string()),
             ("chaos.json", &*chaos.to_string()),
@@ -64,21 +68,21 @@ impl World {
 fn last_pod_of_a_proxy_is_downtime_of_its_database() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     world.pooler(&[3]);
-    assert_output(&world.run(&["--may-drain=n3"]), 0, &["A database goes down"]);
+    assert_output(&world.risks(&["--may-drain=n3"]), 0, &["A database goes down"]);
     world.patch("n3", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
     let questions = ["--may-drain=n3", "--drain-order"];
     for question in questions {
-        let refused = world.run(&[question, "--no-downtime"]);
+        let refused = world.risks(&[question, "--no-downtime"]);
         assert_output(&refused, 1, &["give it a pod on another node"]);
     }
     // The printed gate of the wave that announces this outage must be able to open.
-    assert_output(&world.run(&["--drain-order"]), 0, &["--may-drain n3 --wait", "lose it"]);
+    assert_output(&world.risks(&["--drain-order"]), 0, &["--may-drain n3 --wait", "lose it"]);
 
     let accepted =
         json!({"firebreak.dev/accept-risk.NodeLossTakesProxy": "2026-12-31 clients retry"});
     world.patch("pg", &json!({"metadata": {"annotations": accepted}}));
     for question in questions {
-        assert_output(&world.run(&[question, "--no-downtime"]), 0, &["lose it"]);
+        assert_output(&world.risks(&[question, "--no-downtime"]), 0, &["lose it"]);
     }
 }
 
@@ -86,15 +90,15 @@ fn last_pod_of_a_proxy_is_downtime_of_its_database() {
 fn drain_waits_for_the_second_pod_of_a_proxy_and_names_one_that_is_down() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     world.pooler(&[2, 3]);
-    assert_output(&world.run(&["--may-drain=n3"]), 0, &["Yes: every database"]);
+    assert_output(&world.risks(&["--may-drain=n3"]), 0, &["Yes: every database"]);
     let unready = json!({"status": {"conditions": [{"type": "Ready", "status": "False"}]}});
     world.patch("pooler-0", &unready);
     for question in ["--may-drain=n3", "--drain-order"] {
-        assert_output(&world.run(&[question]), 1, &["wait for its other pods"]);
+        assert_output(&world.risks(&[question]), 1, &["wait for its other pods"]);
     }
     world.patch("pooler-1", &unready);
     let expected = ["Deployment db/pooler is down already", "no further database"];
-    assert_output(&world.run(&["--may-drain=n3"]), 0, &expected);
+    assert_output(&world.risks(&["--may-drain=n3"]), 0, &expected);
 }
 
 #[test]
@@ -106,12 +110,12 @@ fn proxies_of_percona_server_for_mysql_are_recognized() {
     for proxy in ["haproxy", "router"] {
         let mut world = World::with_zones(&[0, 1, 2, 0]);
         let spec = json!({"spec": {"mysql": {"clusterType": "group-replication", "size": 3}}});
-        world.add("ps.percona.com/v1", "PerconaServerMySQL", "mysql", spec);
+        world.add_to_db("ps.percona.com/v1", "PerconaServerMySQL", "mysql", spec);
         for node in 0..3 {
             world.pod(&format!("mysql-mysql-{node}"), node, &labels("mysql", "database"));
         }
         world.labelled(proxy, &[3], &labels(proxy, "proxy"));
-        assert_output(&world.run(&["--lose=node/n3"]), 1, &["its clients lose the proxy"]);
+        assert_output(&world.risks(&["--lose=node/n3"]), 1, &["its clients lose the proxy"]);
     }
 }
 
@@ -121,10 +125,10 @@ fn only_pooler_is_a_finding_and_an_outage_and_a_second_one_ends_both() {
     let mut spread = world.clone();
     world.pooler(&[3]);
     assert_eq!(world.reasons("Proxy"), "NodeLossTakesProxy ZoneLossTakesProxy");
-    assert_output(&world.run(&["--lose=node/n3"]), 1, &["the proxy Deployment db/pooler"]);
+    assert_output(&world.risks(&["--lose=node/n3"]), 1, &["the proxy Deployment db/pooler"]);
     spread.pooler(&[2, 3]);
     assert_eq!(spread.reasons("Proxy"), "");
-    assert_output(&spread.run(&["--lose=node/n3"]), 0, &["Yes: every database"]);
+    assert_output(&spread.risks(&["--lose=node/n3"]), 0, &["Yes: every database"]);
 }
 
 #[test]
@@ -132,7 +136,7 @@ fn operator_matters_only_together_with_the_primary() {
     for (nodes, lost, code) in [(&[0][..], "n0", 1), (&[1], "n1", 0), (&[0, 3], "n0", 0)] {
         let mut world = World::with_postgres(&[0, 1, 2]);
         world.labelled("operator", nodes, &json!({"app.kubernetes.io/name": "cloudnative-pg"}));
-        let output = world.run(&[&format!("--lose=node/{lost}")]);
+        let output = world.risks(&[&format!("--lose=node/{lost}")]);
         assert_eq!(output.code, Some(code), "{nodes:?}: {}", output.describe());
         assert_eq!(world.reasons("NodeLossDelaysFailover").is_empty(), code == 0, "{nodes:?}");
     }
@@ -142,8 +146,12 @@ fn operator_matters_only_together_with_the_primary() {
 fn ceph_pool_blocks_below_its_min_size() {
     let three_copies = World::on_ceph(&[3, 4, 5], &json!({"replicated": {"size": 3}}));
     assert_eq!(three_copies.reasons("Storage"), "");
-    assert_output(&three_copies.run(&["--lose=node/n3"]), 0, &["Yes"]);
-    assert_output(&three_copies.run(&["--lose=node/n3,node/n4"]), 1, &["the Ceph pool db/blocks"]);
+    assert_output(&three_copies.risks(&["--lose=node/n3"]), 0, &["Yes"]);
+    assert_output(
+        &three_copies.risks(&["--lose=node/n3,node/n4"]),
+        1,
+        &["the Ceph pool db/blocks"],
+    );
     let one_copy = World::on_ceph(&[3, 4, 5], &json!({"replicated": {"size": 1}}));
     assert_eq!(one_copy.reasons("Storage"), "NodeLossTakesStorage ZoneLossTakesStorage");
     let two_in_a_zone = World::on_ceph(&[0, 3, 4], &json!({"replicated": {"size": 3}}));
@@ -161,7 +169,7 @@ fn zone_takes_only_its_own_copies_of_a_ceph_pool() {
     };
     assert_eq!(pool(2).reasons("Storage"), "");
     assert_output(
-        &pool(2).run(&["--lose=node/n0,node/n3,node/n4"]),
+        &pool(2).risks(&["--lose=node/n0,node/n3,node/n4"]),
         1,
         &["the Ceph pool db/blocks"],
     );
@@ -186,8 +194,8 @@ fn cephfs_needs_both_of_its_pools_and_a_server_for_each_rank() {
         );
         let spec = json!({"metadataPool": {"replicated": {"size": metadata}},
             "dataPools": [{"replicated": {"size": data}}], "metadataServer": {"activeCount": ranks}});
-        world.add("ceph.rook.io/v1", "CephFilesystem", "files", json!({"spec": spec}));
-        world.run(&["--lose=node/n3"])
+        world.add_to_db("ceph.rook.io/v1", "CephFilesystem", "files", json!({"spec": spec}));
+        world.risks(&["--lose=node/n3"])
     };
     assert_output(&on_cephfs([3, 3], 1, &[3, 4]), 0, &["Yes"]);
     assert_output(&on_cephfs([1, 3], 1, &[3, 4]), 1, &["the Ceph pool db/files-metadata"]);
@@ -201,13 +209,18 @@ fn longhorn_volume_needs_one_healthy_replica_and_unread_ones_are_unknown() {
     let mut world = World::with_postgres(&[0]);
     world.store("pg-0", &json!({"driver": "driver.longhorn.io", "volumeHandle": "volume"}));
     assert_eq!(world.reasons("Dependency"), "DependencyUnknown");
-    assert_output(&world.run(&["--lose=node/n3"]), 1, &["Unknown"]);
+    assert_output(&world.risks(&["--lose=node/n3"]), 1, &["Unknown"]);
     for (node, failed_at) in [("n2", "2026-11-20T00:00:00Z"), ("n3", "")] {
         let spec = json!({"volumeName": "volume", "nodeID": node, "healthyAt": "2026-11-01T00:00:00Z", "failedAt": failed_at});
-        world.add("longhorn.io/v1beta2", "Replica", &format!("on-{node}"), json!({"spec": spec}));
+        world.add_to_db(
+            "longhorn.io/v1beta2",
+            "Replica",
+            &format!("on-{node}"),
+            json!({"spec": spec}),
+        );
     }
-    assert_output(&world.run(&["--lose=node/n2"]), 0, &["Yes"]);
-    assert_output(&world.run(&["--lose=node/n3"]), 1, &["the Longhorn volume of db/data-pg-0"]);
+    assert_output(&world.risks(&["--lose=node/n2"]), 0, &["Yes"]);
+    assert_output(&world.risks(&["--lose=node/n3"]), 1, &["the Longhorn volume of db/data-pg-0"]);
 }
 
 #[test]
@@ -252,7 +265,7 @@ fn storage_is_down_if_it_reports_a_failure() {
     {
         let mut world = World::on_ceph(&[3, 4, 5], &json!({"replicated": {"size": 3}}));
         let status = json!({"status": {"ceph": {"health": health}}});
-        world.add("ceph.rook.io/v1", "CephCluster", "ceph", status);
+        world.add_to_db("ceph.rook.io/v1", "CephCluster", "ceph", status);
         assert_eq!(world.evidence("DependencyDown"), expected, "{health}");
     }
     let failed = "the Longhorn volume of db/data-pg-0: it has no healthy replica";
@@ -260,7 +273,7 @@ fn storage_is_down_if_it_reports_a_failure() {
         let mut world = World::with_postgres(&[0]);
         world.store("pg-0", &json!({"driver": "driver.longhorn.io", "volumeHandle": "volume"}));
         let spec = json!({"volumeName": "volume", "nodeID": "n2", "healthyAt": "2026-11-01T00:00:00Z", "failedAt": failed_at});
-        world.add("longhorn.io/v1beta2", "Replica", "only", json!({"spec": spec}));
+        world.add_to_db("longhorn.io/v1beta2", "Replica", "only", json!({"spec": spec}));
         assert_eq!(world.evidence("DependencyDown"), expected, "{failed_at}");
     }
 }

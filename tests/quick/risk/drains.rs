@@ -4,16 +4,18 @@ use firebreak::base::object::Object;
 use firebreak::model::inventory::trim_for_recording;
 use serde_json::{Value, json};
 
-use super::{HOST, World, ZONE, items};
+use crate::support::objects::items;
+use crate::support::topology::{HOST, ZONE};
+use crate::support::world::World;
 
 impl World {
     fn order(&self) -> Value {
-        self.run(&["--drain-order", "-ojson"]).json()
+        self.risks(&["--drain-order", "-ojson"]).json()
     }
 
     /// Returns the exit code and the text of the answer for some nodes.
     fn may_drain(&self, nodes: &str) -> (i32, String) {
-        let output = self.run(&["--may-drain", nodes]);
+        let output = self.risks(&["--may-drain", nodes]);
         (output.code.unwrap(), output.describe())
     }
 
@@ -28,12 +30,12 @@ impl World {
     }
 
     fn policy(&mut self, spec: &Value) {
-        self.0.push(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "own"}, "spec": spec}));
+        self.objects.push(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "own"}, "spec": spec}));
     }
 
     fn as_snapshot(&self) -> Self {
         let trim = |object: &Value| trim_for_recording(&Object::new(object.clone()).unwrap());
-        Self(self.0.iter().filter_map(trim).map(|object| object.value().clone()).collect())
+        Self::new(self.objects.iter().filter_map(trim).map(|object| object.value().clone()))
     }
 }
 
@@ -127,7 +129,7 @@ fn drain_that_would_hang_is_blocked_until_the_named_node_is_added() {
         order["addNodes"],
         json!([{"count": 1, "like": "n0", "zone": "z0", "pods": ["db/api-0", "db/api-1"]}])
     );
-    world.0.extend(World::with_zones(&[0, 0]).0.split_off(1));
+    world.objects.extend(World::with_zones(&[0, 0]).objects.split_off(1));
     let order = world.order();
     assert_eq!(
         [&order["blocked"], &order["addNodes"], &order["waves"][0]["down"]],
@@ -195,7 +197,7 @@ fn order_goes_on_with_the_labelled_nodes_and_ends() {
     );
     world.patch("n1", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
     assert_eq!(commands(&world).len(), 2);
-    let text = world.run(&["--drain-order"]).out;
+    let text = world.risks(&["--drain-order"]).out;
     assert!(
         text.contains("1 of 4 nodes are left") && text.ends_with("This is the last wave.\n"),
         "{text}"
@@ -208,11 +210,11 @@ fn node_of_a_lone_database_is_in_a_wave_whose_gate_opens() {
     assert_eq!(items(&world.order()["blocked"]).len(), 1, "its data would be lost");
     world.mount("pg-0", None);
     assert!(items(&world.order()["blocked"]).is_empty());
-    let text = world.run(&["--drain-order", "--wave-size=4"]).out;
+    let text = world.risks(&["--drain-order", "--wave-size=4"]).out;
     assert!(text.contains("takes all members") && text.contains("db/pg is down"), "{text}");
     assert!(text.contains("--may-drain") && !text.contains("--no-downtime"), "{text}");
     world.assert_answer("n0", 0, "A database goes down");
-    assert_eq!(world.run(&["--drain-order", "--no-downtime"]).code, Some(1));
+    assert_eq!(world.risks(&["--drain-order", "--no-downtime"]).code, Some(1));
 }
 
 #[test]
@@ -281,8 +283,8 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
     world.assert_answer("n0", 0, "A database goes down");
     world.assert_answer("n0", 0, "its data may be LOST");
     world.assert_answer("n0", 0, "--edition 2027");
-    assert_eq!(world.run(&["--may-drain=n0", "--edition=2027"]).code, Some(1));
-    let strict = world.run(&["--may-drain=n0", "--no-downtime"]);
+    assert_eq!(world.risks(&["--may-drain=n0", "--edition=2027"]).code, Some(1));
+    let strict = world.risks(&["--may-drain=n0", "--no-downtime"]);
     assert!(
         strict.code == Some(1) && strict.out.contains("accept its downtime"),
         "{}",
@@ -290,7 +292,7 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
     );
     world.policy(&json!({"limits": {"database": {}}, "drains": {"whenStuck": "Deny"}}));
     world.assert_answer("n0", 1, "PrimaryAtRisk");
-    let output = world.run(&["--may-drain=n0", "--wait=1s"]);
+    let output = world.risks(&["--may-drain=n0", "--wait=1s"]);
     assert!(
         output.code == Some(2) && output.err.contains("needs a live cluster"),
         "{}",
@@ -343,7 +345,7 @@ fn stale_timelines_neither_block_a_drain_nor_get_a_replica_promoted() {
     assert!(order.to_string().contains("wait until the operator has promoted"), "{order}");
     world.assert_answer("n0", 0, "Yes: every database keeps serving");
     world.assert_answer("n0", 0, "is assumed");
-    let findings = world.run(&["--explain"]).out;
+    let findings = world.risks(&["--explain"]).out;
     assert!(
         findings.contains("ReplicationUnknown") && findings.contains("readiness.type: streaming"),
         "{findings}"
@@ -373,7 +375,7 @@ fn member_on_a_lost_node_is_down_although_its_pod_is_still_ready() {
     world.assert_answer("n0", 0, "Yes");
     world.patch("n2", &json!({"status": {"conditions": [{"type": "Ready", "status": "Unknown"}]}}));
     world.assert_answer("n0", 1, "repair its other members first");
-    assert_eq!(world.run(&["--lose=node/n0"]).code, Some(1));
+    assert_eq!(world.risks(&["--lose=node/n0"]).code, Some(1));
 }
 
 #[test]

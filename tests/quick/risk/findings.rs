@@ -6,10 +6,11 @@ use firebreak::model::inventory::{families, trim_for_recording};
 use regex::Regex;
 use serde_json::{Value, json};
 
-use super::{CNPG, HOST, World, ZONE, reasons};
-use crate::quick::guard::blast::worst_case::{cases, seeds};
-use crate::quick::model::inventory::upstream_schemas::schemas;
+use crate::support::seeds::{cases, seeds};
 use crate::support::source::{rust_sources, source};
+use crate::support::topology::{CNPG, HOST, ZONE, risk_reasons};
+use crate::support::upstream_crds::schemas;
+use crate::support::world::World;
 
 const OWN: &str = "firebreak.dev/v1alpha1";
 const TODAY: &str = "2026-11-21T02:00:00Z";
@@ -46,7 +47,7 @@ fn only_hard_rules_that_select_the_members_keep_them_apart() {
         let trim =
             |object| trim_for_recording(&Object::new(object).unwrap()).unwrap().value().clone();
         assert_eq!(
-            World(world.0.into_iter().map(trim).collect()).reasons("Spread"),
+            World::new(world.objects.into_iter().map(trim)).reasons("Spread"),
             expected,
             "snapshot of {spec}"
         );
@@ -78,7 +79,7 @@ fn loss_is_named_by_its_worst_consequence() {
 fn size_in_quotes_is_read_as_a_number() {
     let findings = |instances: Value| {
         let mut world = World::default();
-        world.add(CNPG, "Cluster", "pg", json!({"spec": {"instances": instances}}));
+        world.add_to_db(CNPG, "Cluster", "pg", json!({"spec": {"instances": instances}}));
         world.reasons("")
     };
     assert_eq!(findings(json!("3")), findings(json!(3)));
@@ -140,14 +141,14 @@ fn backup_must_exist_be_recent_and_have_been_restored() {
     world.backup(LONG_AGO);
     assert_eq!(world.reasons("Backup"), "BackupStale BackupNeverRestored");
     world.patch("nightly", &json!({"status": {"stoppedAt": TODAY}}));
-    world.add(
+    world.add_to_db(
         OWN,
         "RestoreTest",
         "drill",
         json!({"spec": {"database": {"uid": "pg"}, "restoredAt": LONG_AGO}}),
     );
     assert_eq!([world.reasons("Backup"), world.reasons("Restore")], ["", "RestoreNotRecent"]);
-    let table = world.run(&["--max-backup-age=1h", "--max-test-age=365d"]).out;
+    let table = world.risks(&["--max-backup-age=1h", "--max-test-age=365d"]).out;
     assert!(table.contains("BackupStale") && !table.contains("Restore"), "{table}");
 }
 
@@ -164,7 +165,7 @@ fn store_in_the_cluster_is_located_through_its_service() {
     ] {
         let mut world = World::with_postgres(&[0, 0]);
         world.pod("minio-0", node, &json!({"app": "store"}));
-        world.add(
+        world.add_to_db(
             "v1",
             "Service",
             "minio",
@@ -172,7 +173,7 @@ fn store_in_the_cluster_is_located_through_its_service() {
         );
         let plugin = json!({"name": "barman-cloud.cloudnative-pg.io", "parameters": {"barmanObjectName": "store"}});
         world.patch("pg", &json!({"spec": {"plugins": [plugin]}}));
-        world.add(
+        world.add_to_db(
             "barmancloud.cnpg.io/v1",
             "ObjectStore",
             "store",
@@ -233,7 +234,7 @@ fn last_conclusive_run_decides_for_each_kind_of_fault() {
             "time": time, "fault": fault, "outcome": outcome, "conclusive": conclusive})
     });
     let mut world = World::with_postgres(&[0, 1, 2]);
-    world.add(OWN, "HistoryPage", "runs", json!({"spec": {"runs": runs}}));
+    world.add_to_db(OWN, "HistoryPage", "runs", json!({"spec": {"runs": runs}}));
     let found: Value = world
         .findings("Fault")
         .iter()
@@ -262,7 +263,7 @@ fn missing_facts_are_unknown() {
         "PlacementUnknown ReplicationUnknown BackupUnknown HistoryUnknown"
     );
     for domain in ["node/n0", "zone/z3"] {
-        let output = world.run(&["--lose", domain, "-ojson"]);
+        let output = world.risks(&["--lose", domain, "-ojson"]);
         assert_eq!((output.code, &output.json()["result"]), (Some(1), &json!("Unknown")));
     }
 }
@@ -312,7 +313,7 @@ fn acceptance_needs_a_known_reason_an_explanation_and_a_future_expiry() {
     ] {
         let mut world = World::with_postgres(&[0, 1, 2]);
         world.patch("pg", &json!({"metadata": {"annotations": {format!("firebreak.dev/accept-risk.{reason}"): value}}}));
-        let output = world.run(&["--fail-on=critical", "--explain"]);
+        let output = world.risks(&["--fail-on=critical", "--explain"]);
         assert!(
             output.code == Some(code) && output.out.contains(expected),
             "{value}: {}",
@@ -324,8 +325,8 @@ fn acceptance_needs_a_known_reason_an_explanation_and_a_future_expiry() {
 #[test]
 fn page_gives_the_severity_of_every_reason() {
     let page = source("docs/reference/findings.md").text;
-    assert!(reasons().len() > 30);
-    for (name, severity) in reasons() {
+    assert!(risk_reasons().len() > 30);
+    for (name, severity) in risk_reasons() {
         let row = page.lines().find(|line| line.starts_with(&format!("| `{name}` |")));
         assert_eq!(
             row.and_then(|row| row.split('|').nth(2)).map(str::trim),

@@ -2,22 +2,20 @@
 
 use serde_json::{Value, json};
 
-use super::{CNPG, NOW, items};
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::objects::{items, resource, yaml_stream};
 use crate::support::shop::assert_output;
+use crate::support::topology::{CNPG, NOW};
 
 const PLUGIN: &str = "barman-cloud.cloudnative-pg.io";
 
-fn object(api_version: &str, kind: &str, name: &str, spec: &Value) -> Value {
-    json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name, "namespace": "shop"}, "spec": spec})
-}
-
-fn documents(objects: &[Value]) -> String {
-    objects.iter().map(Value::to_string).collect::<Vec<_>>().join("\n---\n")
+/// Returns an object of the namespace `shop`.
+fn in_shop(api_version: &str, kind: &str, name: &str, spec: &Value) -> Value {
+    resource(api_version, kind, &format!("shop/{name}"), &json!({"spec": spec}))
 }
 
 fn report(objects: &[Value]) -> Value {
-    TempDir::with(&[("all.yaml", &documents(objects))]).run(&["risks", ".", NOW, "-ojson"]).json()
+    TempDir::with(&[("all.yaml", &yaml_stream(objects))]).run(&["risks", ".", NOW, "-ojson"]).json()
 }
 
 /// Returns the findings whose reasons contain a string, each as `NAME SEVERITY REASON`.
@@ -32,45 +30,45 @@ fn findings(objects: &[Value], part: &str) -> Vec<String> {
 
 /// Runs the gate on a change from one set of objects to another.
 fn gate(before: &[Value], after: &[Value]) -> CommandOutput {
-    let repository = TempDir::with(&[("all.yaml", &documents(before))]);
+    let repository = TempDir::with(&[("all.yaml", &yaml_stream(before))]);
     for arguments in ["init --quiet", "add --all", "commit --quiet --message=."] {
         let mut git = repository.command("git");
         git.args(["-c", "user.name=test", "-c", "user.email=test@example.com"]);
         assert!(git.args(arguments.split(' ')).status().unwrap().success());
     }
-    repository.add("all.yaml", &documents(after));
+    repository.add("all.yaml", &yaml_stream(after));
     repository.run(&["risks", ".", NOW, "--base=HEAD"])
 }
 
 fn application(repository: &str, chart: &str, version: &str, values: &Value) -> Value {
     let source = json!({"repoURL": repository, "chart": chart, "targetRevision": version, "helm": {"valuesObject": values}});
     let spec = json!({"source": source, "destination": {"namespace": "shop"}});
-    object("argoproj.io/v1alpha1", "Application", "app", &spec)
+    in_shop("argoproj.io/v1alpha1", "Application", "app", &spec)
 }
 
 fn flux_release(name: &str, chart: &str, version: &str, values: &Value) -> Value {
     let spec = json!({"chart": {"spec": {"chart": chart, "version": version}}, "values": values});
-    object("helm.toolkit.fluxcd.io/v2", "HelmRelease", name, &spec)
+    in_shop("helm.toolkit.fluxcd.io/v2", "HelmRelease", name, &spec)
 }
 
 fn store() -> Value {
     let spec = json!({"configuration": {"destinationPath": "s3://backups/shop"}});
-    object("barmancloud.cnpg.io/v1", "ObjectStore", "store", &spec)
+    in_shop("barmancloud.cnpg.io/v1", "ObjectStore", "store", &spec)
 }
 
 fn with_plugin(name: &str, server: &str) -> Value {
     let parameters = json!({"barmanObjectName": "store", "serverName": server});
     let plugin = json!({"name": PLUGIN, "isWALArchiver": true, "parameters": parameters});
-    object(CNPG, "Cluster", name, &json!({"instances": 3, "plugins": [plugin]}))
+    in_shop(CNPG, "Cluster", name, &json!({"instances": 3, "plugins": [plugin]}))
 }
 
 fn with_inline_store(name: &str, path: &str, server: &str) -> Value {
     let backup = json!({"barmanObjectStore": {"destinationPath": path, "serverName": server}});
-    object(CNPG, "Cluster", name, &json!({"instances": 3, "backup": backup}))
+    in_shop(CNPG, "Cluster", name, &json!({"instances": 3, "backup": backup}))
 }
 
 fn schedule(cron: &str) -> Value {
-    object(CNPG, "ScheduledBackup", "own", &json!({"schedule": cron, "cluster": {"name": "pg"}}))
+    in_shop(CNPG, "ScheduledBackup", "own", &json!({"schedule": cron, "cluster": {"name": "pg"}}))
 }
 
 #[test]
@@ -132,7 +130,7 @@ fn other_operators_share_an_archive_only_if_both_write_to_one_place() {
         ("psmdb.percona.com/v1", "PerconaServerMongoDB", &percona, &own_prefix),
         ("ps.percona.com/v1", "PerconaServerMySQL", &percona, &no_pitr),
     ] {
-        let mut pair = ["a", "b"].map(|name| object(api_version, kind, name, spec));
+        let mut pair = ["a", "b"].map(|name| in_shop(api_version, kind, name, spec));
         let mut shared = findings(&pair, "BackupArchiveShared");
         shared.dedup();
         assert_eq!(shared.len(), 2, "{kind}: {shared:?}");
@@ -146,7 +144,7 @@ const MAY_HAVE_BACKUP: &str = "pg Low BackupUnknown";
 
 fn longhorn_job(group: &str) -> Value {
     let spec = json!({"cron": "0 3 * * *", "task": "backup", "groups": [group]});
-    object("longhorn.io/v1beta2", "RecurringJob", "nightly", &spec)
+    in_shop("longhorn.io/v1beta2", "RecurringJob", "nightly", &spec)
 }
 
 #[test]
@@ -174,7 +172,7 @@ fn longhorn_job_covers_only_its_own_volumes() {
         ("fast", "recurring-job.longhorn.io/nightly", "photos", MAY_HAVE_BACKUP),
     ] {
         let spec = json!({"instances": 3, "storage": {"storageClass": class}, "inheritedMetadata": {"labels": {label: "enabled"}}});
-        let own = [object(CNPG, "Cluster", "pg", &spec), longhorn_job(group)];
+        let own = [in_shop(CNPG, "Cluster", "pg", &spec), longhorn_job(group)];
         let all = [&own[..], &classes[..]].concat();
         assert_eq!(findings(&all, "Backup"), [expected], "{class} {label} {group}");
     }
@@ -188,7 +186,7 @@ fn longhorn_job_reads_the_class_of_a_stateful_set_and_of_a_chart() {
         let spec = json!({"selector": {"matchLabels": {"app": "pg"}}, "template": pod, "volumeClaimTemplates": [claim]});
         let values = json!({"primary": {"persistence": {"storageClass": class}}});
         for database in [
-            object("apps/v1", "StatefulSet", "pg", &spec),
+            in_shop("apps/v1", "StatefulSet", "pg", &spec),
             flux_release("pg", "postgresql", "", &values),
         ] {
             let found = findings(&[database, longhorn_job("default")], "Backup");
@@ -200,7 +198,7 @@ fn longhorn_job_reads_the_class_of_a_stateful_set_and_of_a_chart() {
 #[test]
 fn schedule_with_a_selector_covers_only_what_it_matches() {
     let spec = json!({"instances": 3, "inheritedMetadata": {"labels": {"team": "orders"}}});
-    let database = object(CNPG, "Cluster", "pg", &spec);
+    let database = in_shop(CNPG, "Cluster", "pg", &spec);
     for (team, expected) in [("orders", MAY_HAVE_BACKUP), ("photos", NO_BACKUP)] {
         let labels = json!({"matchLabels": {"team": team}});
         let expression =
@@ -219,7 +217,7 @@ fn schedule_with_a_selector_covers_only_what_it_matches() {
                 json!({"backup": {"schedule": "0 3 * * *", "labelSelectors": [labels]}}),
             ),
         ] {
-            let all = [database.clone(), object(api_version, "Schedule", "nightly", &spec)];
+            let all = [database.clone(), in_shop(api_version, "Schedule", "nightly", &spec)];
             assert_eq!(findings(&all, "Backup"), [expected], "{spec}");
         }
     }
@@ -283,7 +281,7 @@ fn password_that_argo_cd_generates_again_is_a_finding() {
 
 #[test]
 fn finding_of_twenty_databases_is_printed_once() {
-    let cluster = |index| object(CNPG, "Cluster", &format!("pg{index}"), &json!({"instances": 3}));
+    let cluster = |index| in_shop(CNPG, "Cluster", &format!("pg{index}"), &json!({"instances": 3}));
     let before = [store()];
     let after: Vec<Value> = (0..20).map(cluster).collect();
     let output = gate(&before, &after);

@@ -2,9 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::{NOW, World, items};
 use crate::support::command::TempDir;
+use crate::support::objects::items;
 use crate::support::shop::assert_output;
+use crate::support::topology::{HOST, NOW};
+use crate::support::world::World;
 
 /// Lines of a terminal that is 120 columns wide.
 const SCREEN: usize = 40;
@@ -21,12 +23,12 @@ fn default_output_fits_on_a_screen_and_json_stays_complete() {
                 world.postgres(&format!("pg-{index}"), nodes);
             }
         }
-        let text = world.run(&[]).out;
+        let text = world.risks(&[]).out;
         let height: usize = text.lines().map(|line| line.len().div_ceil(120).max(1)).sum();
         assert!(height <= SCREEN && text.starts_with("Critical "), "{height} lines:\n{text}");
-        let report = world.run(&["-ojson"]).json();
+        let report = world.risks(&["-ojson"]).json();
         assert_eq!(items(&report["databases"]).len(), count);
-        let all = world.run(&["--all"]).out;
+        let all = world.risks(&["--all"]).out;
         assert!(all.lines().count() > items(&report["findings"]).len(), "{all}");
     }
 }
@@ -35,7 +37,7 @@ fn default_output_fits_on_a_screen_and_json_stays_complete() {
 fn single_instance_is_critical_only_if_its_data_would_go_with_its_node() {
     let severity = |world: &World| world.findings("NodeLossTakesAllMembers")[0]["severity"].clone();
     let mut world = World::with_postgres(&[0]);
-    world.mount("pg-0", Some((super::HOST, "n0".to_owned())));
+    world.mount("pg-0", Some((HOST, "n0".to_owned())));
     assert_eq!(severity(&world), "Critical");
     world.backup("2026-11-21T02:00:00Z");
     let store = json!({"destinationPath": "s3://backups/pg"});
@@ -54,7 +56,7 @@ fn namespace_accepts_a_risk_for_all_databases_or_for_a_selector() {
         if let Some(selector) = selector {
             annotations["firebreak.dev/accept-risk-for.NoBackup"] = json!(selector);
         }
-        world.0.push(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db", "annotations": annotations}}));
+        world.objects.push(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db", "annotations": annotations}}));
         let findings = world.findings("NoBackup");
         let accepted = findings.iter().filter(|finding| finding["accepted"].is_object()).count();
         (accepted, world.findings("AcceptanceInvalid").len())
@@ -68,9 +70,9 @@ fn namespace_accepts_a_risk_for_all_databases_or_for_a_selector() {
 fn typo_in_the_key_of_a_selector_accepts_nothing() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     let annotations = json!({"firebreak.dev/accept-risk.NoBackup": "2027-01-01 previews", "firebreak.dev/accept-risk-for.Nobackup": "tier=preview"});
-    world.0.push(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db", "annotations": annotations}}));
+    world.objects.push(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db", "annotations": annotations}}));
     assert_output(
-        &world.run(&["--fail-on=high"]),
+        &world.risks(&["--fail-on=high"]),
         1,
         &["Critical NoBackup", "belongs to no acceptance"],
     );

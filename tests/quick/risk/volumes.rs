@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::World;
+use crate::support::world::World;
 
 const EARLIER: &str = "2026-11-19T00:00:00Z";
 const DELETED: &str = "2026-11-20T00:00:00Z";
@@ -14,7 +14,7 @@ impl World {
     fn claim(&mut self, pod: &str, phase: &str) {
         self.mount(pod, None);
         let claim = json!({"spec": {"accessModes": ["ReadWriteOnce"]}, "status": {"phase": phase}});
-        self.add("v1", "PersistentVolumeClaim", &format!("data-{pod}"), claim);
+        self.add_to_db("v1", "PersistentVolumeClaim", &format!("data-{pod}"), claim);
     }
 
     /// Returns the database `pg`, whose two volumes were created at these times.
@@ -29,7 +29,7 @@ impl World {
 
     /// Adds a retained volume whose claim was deleted at [`DELETED`].
     fn release(&mut self, namespace: &str, claim: &str) {
-        self.0.push(json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "old"},
+        self.objects.push(json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "old"},
             "spec": {"persistentVolumeReclaimPolicy": "Retain", "claimRef": {"namespace": namespace, "name": claim}},
             "status": {"phase": "Released", "lastPhaseTransitionTime": DELETED}}));
     }
@@ -74,7 +74,7 @@ fn pod_of_a_deleted_claim_is_to_be_deleted_only_if_another_member_keeps_the_data
         for pod in ["pg-0", "pg-1"] {
             world.claim(pod, "Bound");
             if pods.contains(&pod) {
-                let claim = world.0.last_mut().unwrap();
+                let claim = world.objects.last_mut().unwrap();
                 claim["metadata"]["deletionTimestamp"] = json!(LATER);
             }
         }
@@ -139,7 +139,7 @@ fn notice_of_a_deletion_marks_an_empty_successor_for_a_week() {
         let mut world = World::with_volumes_from([LATER, LATER]);
         let notice = json!({"spec": {"database": {"name": name, "uid": "old"}},
             "metadata": {"creationTimestamp": time, "annotations": {"firebreak.dev/deletion": "{}"}}});
-        world.add("firebreak.dev/v1alpha1", "RestoreTest", "deleted-old", notice);
+        world.add_to_db("firebreak.dev/v1alpha1", "RestoreTest", "deleted-old", notice);
         assert_eq!(world.reasons("EmptySuccessor"), expected, "{name} at {time}");
     }
 }

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::support::fake_cluster::{FakeCluster, GROUP, clock, lead};
+use crate::support::run_cluster::{GROUP, RunCluster, clock, lead};
 
 #[tokio::test]
 async fn scheduled_run_goes_through_its_phases_and_deletes_one_pod() {
     // The cluster's clock starts at 10:00.
-    let cluster = FakeCluster::new(&json!({
+    let cluster = RunCluster::new(&json!({
         "hypothesis": "the workload recovers",
         "workload": {"kind": "StatefulSet", "name": "ledger"},
         "schedules": [{"schedule": "0 10 * * *"}],
@@ -19,10 +19,8 @@ async fn scheduled_run_goes_through_its_phases_and_deletes_one_pod() {
         "recovery": {"deadline": "60s", "stableFor": "1s", "poll": "1s"},
     }));
     let runs = || -> Vec<Value> {
-        let prefix = format!("{GROUP}/namespaces/db/experimentruns/");
-        let store = cluster.store();
-        let runs = store.objects.iter().filter(|(path, _)| path.starts_with(&prefix));
-        runs.map(|(_, run)| run["status"].clone()).collect()
+        let runs = cluster.list(&format!("{GROUP}/namespaces/db/experimentruns"));
+        runs.iter().map(|run| run["status"].clone()).collect()
     };
     let is_closed = || runs().iter().any(|status| status["phase"] == "Closed");
     lead(&cluster.scheduler(&clock()), Duration::from_mins(3), is_closed).await;

@@ -4,8 +4,8 @@ use firebreak::base::object::Object;
 use firebreak::chaos;
 use firebreak::chaos::ReferencedObjects;
 
-use crate::quick::guard::judge::spec::all_spec_objects;
 use crate::support::mangle::{collect_paths, odd_values};
+use crate::support::spec::all_spec_objects;
 
 #[test]
 fn mangled_chaos_object_is_still_recognized_as_chaos() {

@@ -10,13 +10,10 @@ use firebreak::guard::policy::{PolicySet, Reason};
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
+use crate::support::objects::{blast_radius_policy, object};
 
 fn policy(name: &str, limits: &Value) -> Object {
-    object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": name}, "spec": {"enforcement": "Audit", "limits": limits}}))
+    object(blast_radius_policy(name, &json!({"enforcement": "Audit", "limits": limits})))
 }
 
 fn kill() -> Object {

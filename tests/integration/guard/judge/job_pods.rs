@@ -5,8 +5,11 @@ use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::examples::now;
 use firebreak::guard::judge::{Decision, Verdict, judge};
 use firebreak::guard::policy::{PolicySet, Violation};
-use firebreak::model::inventory::{Inventory, Origin, find_live};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
+
+use crate::support::objects::blast_radius_policy;
+use crate::support::world::World;
 
 const CONTROLLER: &str = "system:serviceaccount:kube-system:job-controller";
 
@@ -26,10 +29,7 @@ fn world(job_is_live: bool) -> Inventory {
         "spec": {"replicas": 1, "selector": {"matchLabels": {"app": "pg"}}}});
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}});
     let all = [namespace, set].into_iter().chain(job_is_live.then_some(job));
-    let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
-    let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = find_live(&objects, &inventory);
-    inventory.with_live(live)
+    World::new(all).live_inventory()
 }
 
 /// Judges a pod that names the drill's Job as its owner.
@@ -51,9 +51,11 @@ fn job_pod(job: &str, template: Value) -> Value {
 }
 
 fn policies() -> PolicySet {
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "drills"}, "spec": {"limits": {"maxDuration": "10m", "maxConcurrent": 1}}});
-    PolicySet::compile([&Object::new(policy).unwrap()]).unwrap()
+    let policy = blast_radius_policy(
+        "drills",
+        &json!({"limits": {"maxDuration": "10m", "maxConcurrent": 1}}),
+    );
+    World::new([policy]).policies()
 }
 
 fn create_request(user: &str, object: Value) -> Request {

@@ -5,20 +5,21 @@ use firebreak::base::request::{Operation, Request, User};
 use firebreak::chaos::{Accounts, Recognition};
 use firebreak::cli::inputs::examples::now;
 use firebreak::guard::judge::{Decision, judge};
-use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 use crate::manifests::install::documents;
+use crate::support::objects::blast_radius_policy;
+use crate::support::world::World;
 
 const ACCOUNT: &str = "system:serviceaccount:tools:split";
 
 fn decide(request: &Request, accounts: Accounts, recognition: Recognition) -> Decision {
     let world = documents("tests/data/ordinary/corpus-world.yaml").into_iter();
     let world: Vec<Object> = world.filter_map(|it| Object::new(it).ok()).collect();
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "databases"}, "spec": {"limits": {"database": {"primary": "Never"}}}});
-    let policies = PolicySet::compile([&Object::new(policy).unwrap()]).unwrap();
+    let policy =
+        blast_radius_policy("databases", &json!({"limits": {"database": {"primary": "Never"}}}));
+    let policies = World::new([policy]).policies();
     let policies = policies.with_accounts(accounts).with_recognition(recognition);
     let inventory = Inventory::from_objects(&world, Origin::Recorded);
     judge(&inventory, &policies, request, now()).decision

@@ -13,6 +13,8 @@ use firebreak::guard::policy::{PolicySet, Reason, Violation};
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
+use crate::support::objects::blast_radius_policy;
+
 /// Violations that fewer targets or a shorter duration may fix.
 const NUMERIC_REASONS: [Reason; 8] = [
     Reason::StandbysTooFew,
@@ -386,8 +388,7 @@ fn suggestion_reduces_several_targets_together() {
     let workflow = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "Workflow",
         "metadata": {"name": "drill", "namespace": "pake-api"},
         "spec": {"entry": "all", "templates": templates}});
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "few"}, "spec": {"limits": {"maxPods": 7}}});
+    let policy = blast_radius_policy("few", &json!({"limits": {"maxPods": 7}}));
     let verdict = Fixture::with(&policy.to_string()).judge(&Object::new(workflow).unwrap());
     let expected = [1, 2, 3, 4].map(|at| Change {
         field: format!("spec.templates[{at}].podChaos.value"),

@@ -5,28 +5,19 @@ use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
 use firebreak::guard::judge::{Decision, Verdict, judge};
 use firebreak::guard::policy::{PolicySet, Violation};
-use firebreak::model::inventory::{Inventory, Origin, find_live};
+use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
+
+use crate::support::objects::{blast_radius_policy, object, ready_pod, stateful_set_owner};
+use crate::support::world::World;
 
 const TOOL: &str = "system:serviceaccount:chaos-mesh:chaos-controller-manager";
 
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
-
-/// Builds an inventory with a three-pod workload and these chaos objects.
 fn world(chaos: &[Object]) -> Inventory {
-    let pod = |index: u32| {
-        object(json!({"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": format!("web-{index}"), "namespace": "shop", "labels": {"app": "web"},
-                "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "web", "controller": true}]},
-            "spec": {"containers": [{"name": "web"}]},
-            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}))
-    };
-    let objects: Vec<Object> = (0..3).map(pod).chain(chaos.iter().cloned()).collect();
-    let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = find_live(&objects, &inventory);
-    inventory.with_live(live)
+    let fields = json!({"metadata": {"labels": {"app": "web"}, "ownerReferences": stateful_set_owner("web")},
+        "spec": {"containers": [{"name": "web"}]}});
+    let pods = (0..3).map(|index| ready_pod(&format!("shop/web-{index}"), &fields));
+    World::new(pods.chain(World::from_objects(chaos).objects)).live_inventory()
 }
 
 /// Judges a create request at 10:00 under a policy with these limits.
@@ -35,8 +26,7 @@ fn judge_with_limits(world: &Inventory, limits: &Value, (user, object): (User, O
 }
 
 fn policy(limits: &Value) -> Object {
-    object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": limits}}))
+    object(blast_radius_policy("p", &json!({"limits": limits})))
 }
 
 /// Judges a create request at 10:00 under these policies and exemptions.

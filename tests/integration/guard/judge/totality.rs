@@ -4,28 +4,21 @@ use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::examples::now;
-use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::k8s::review;
 use firebreak::guard::judge::{Decision, judge};
 use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::model::inventory::Inventory;
 use serde_json::Value;
 
 use crate::support::mangle::{collect_paths, odd_values};
-use crate::support::source::source;
+use crate::support::world::World;
 
 fn world() -> Inventory {
-    let objects: Vec<Object> =
-        examples::world().unwrap().into_iter().map(|manifest| manifest.object).collect();
-    Inventory::from_objects(&objects, Origin::Recorded)
+    World::example().inventory()
 }
 
 fn policies(name: &str) -> PolicySet {
-    let text = source(&format!("policies/{name}.yaml")).text;
-    let reading = ManifestReader::default().read_text(name, &text);
-    let objects: Vec<Object> =
-        reading.manifests.into_iter().map(|manifest| manifest.object).collect();
-    PolicySet::compile(&objects).unwrap()
+    World::load(&format!("policies/{name}.yaml")).policies()
 }
 
 /// Returns the requests of all examples.

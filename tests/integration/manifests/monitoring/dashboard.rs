@@ -24,7 +24,7 @@ use super::{document, rules_of, string_field};
 use crate::manifests::webhook_config::assert_up_to_date;
 use crate::run::state_machine::drive::Event;
 use crate::run::state_machine::metrics::{collect_samples, experiment_labels};
-use crate::run::state_machine::world::{Fault, World, seconds};
+use crate::run::state_machine::simulation::{Fault, Simulation, seconds};
 use crate::support::source::{source, sources};
 
 const PANEL_TABLE: &str = "tests/integration/manifests/monitoring/dashboard.yaml";
@@ -322,14 +322,14 @@ fn record_process_metrics(metrics: &Metrics) {
 /// Records the runs of two experiments: one passed, one aborted, and one still open.
 fn record_runs(metrics: &Metrics) {
     let passes = collect_samples(
-        &mut World::new(Fault::Kill, PreRunBackup::Never),
+        &mut Simulation::new(Fault::Kill, PreRunBackup::Never),
         &[],
         &experiment_labels("pod-kill", "PodKill"),
     );
     let breach =
         Event { phase: RunPhase::Active, after: seconds(10), action: "probe bad".to_owned() };
     let aborted = collect_samples(
-        &mut World::new(Fault::Delay, PreRunBackup::Never),
+        &mut Simulation::new(Fault::Delay, PreRunBackup::Never),
         &[breach],
         &experiment_labels("delay", "NetworkDelay"),
     );

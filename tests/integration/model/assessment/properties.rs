@@ -13,13 +13,16 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::cli::console::Console;
-use crate::cluster::watch::fake::{FakeWatchApi, cluster_of};
-use crate::quick::guard::blast::worst_case::{cases, seeds};
-use crate::quick::guard::judge::spec::{objects, sections};
-use crate::quick::model::inventory::shipped_profiles::worlds_by_profile;
 use crate::server::serve::ServerProcess;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::fake_api::{LiveCluster, kubeconfig};
+use crate::support::objects::items;
+use crate::support::read_only::{read_only_api, write_discarding_api};
+use crate::support::seeds::{cases, seeds};
 use crate::support::source::sources;
+use crate::support::spec::sections;
+use crate::support::systems::worlds_by_profile;
+use crate::support::world::World;
 
 const POLICY: &str = "
 apiVersion: firebreak.dev/v1alpha1
@@ -32,7 +35,7 @@ spec:
 ";
 
 /// Returns the worlds of each page of the specification of databases.
-fn worlds_by_operator() -> Vec<Vec<Vec<Object>>> {
+fn worlds_by_operator() -> Vec<Vec<World>> {
     let worlds_of = |text: &str| {
         let mut inherited: Vec<(usize, Object)> = Vec::new();
         let mut worlds = Vec::new();
@@ -40,7 +43,7 @@ fn worlds_by_operator() -> Vec<Vec<Vec<Object>>> {
             inherited.retain(|(level, _)| *level < section.level);
             for block in section.blocks.iter().filter(|block| block.info.starts_with("yaml world"))
             {
-                let added = objects(&text[block.range.clone()], &section.name);
+                let added = World::from_yaml(&text[block.range.clone()]).to_objects();
                 inherited.extend(added.into_iter().map(|object| (section.level, object)));
                 let mut seen = BTreeSet::new();
                 let newest = inherited.iter().rev().map(|(_, object)| object.clone());
@@ -52,33 +55,27 @@ fn worlds_by_operator() -> Vec<Vec<Vec<Object>>> {
             }
         }
         worlds.retain(|world| world.iter().any(|object| object.is("", "Pod")));
-        worlds
+        worlds.iter().map(World::from_objects).collect()
     };
     sources("tests/spec/databases").iter().map(|page| worlds_of(&page.text)).collect()
-}
-
-fn items(list: &Value) -> &[Value] {
-    list.as_array().unwrap_or_else(|| panic!("{list} is no list"))
 }
 
 fn is_same(one: &Value, other: &Value) -> bool {
     ["kind", "namespace", "name", "unit"].iter().all(|key| one[key] == other[key])
 }
 
+/// A world at one time.
 #[derive(Clone)]
-struct World {
-    objects: Vec<Value>,
+struct Snapshot {
+    world: World,
     now: Timestamp,
 }
 
-impl World {
+impl Snapshot {
     fn run(&self, command: &[&str], chaos: &Value) -> Value {
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": self.objects});
-        let directory = TempDir::with(&[
-            ("world.json", &list.to_string()),
-            ("policy.yaml", POLICY),
-            ("chaos.json", &chaos.to_string()),
-        ]);
+        let directory = self.world.directory();
+        directory.add("policy.yaml", POLICY);
+        directory.add("chaos.json", &chaos.to_string());
         directory
             .run(
                 &[
@@ -99,7 +96,7 @@ impl World {
     }
 
     fn without_member(mut self, member: &Value) -> Self {
-        for object in &mut self.objects {
+        for object in &mut self.world.objects {
             if object["kind"] == "Pod" && object["metadata"]["name"] == member["name"] {
                 object["status"]["conditions"] = json!([{"type": "Ready", "status": "False"}]);
             }
@@ -111,7 +108,7 @@ impl World {
     fn with_backup(mut self, database: &Value, random: &mut Rng) -> Self {
         let time = self.now - SignedDuration::from_hours(random.i64(1..50));
         let is_backup = |object: &&Value| object["kind"].as_str().unwrap().ends_with("Backup");
-        let mut added: Vec<Value> = self.objects.iter().filter(is_backup).cloned().collect();
+        let mut added: Vec<Value> = self.world.objects.iter().filter(is_backup).cloned().collect();
         added.retain_mut(|backup| {
             let mut fields = ["stoppedAt", "completed", "completionTime"].into_iter();
             let field = fields.find(|field| backup["status"][field].is_string());
@@ -122,8 +119,8 @@ impl World {
             "metadata": {"namespace": namespace, "annotations": {"firebreak.dev/backs-up": format!("{namespace}/{name}")}},
             "spec": {"schedule": "0 2 * * *"}, "status": {"lastSuccessfulTime": time}}));
         for mut backup in added {
-            backup["metadata"]["name"] = json!(format!("added-{}", self.objects.len()));
-            self.objects.push(backup);
+            backup["metadata"]["name"] = json!(format!("added-{}", self.world.objects.len()));
+            self.world.objects.push(backup);
         }
         self
     }
@@ -131,7 +128,7 @@ impl World {
     /// Adds a bucket outside the cluster to each resource that can have several stores.
     fn with_empty_store(mut self) -> Self {
         let bucket = json!({"bucket": "empty", "endpoint": "s3.example.com"});
-        for object in &mut self.objects {
+        for object in &mut self.world.objects {
             if let Some(Value::Array(repositories)) =
                 object.pointer_mut("/spec/backups/pgbackrest/repos")
             {
@@ -163,8 +160,7 @@ impl World {
     }
 
     fn assert_console_agrees(&self, database: &Value) {
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": self.objects});
-        let directory = TempDir::with(&[("world.json", &list.to_string())]);
+        let directory = self.world.directory();
         let console = Console::start(&[
             "ui",
             "--world",
@@ -266,12 +262,13 @@ impl World {
 }
 
 /// Compares the metric that the alerts read with the assessments of the units of a database.
-async fn assert_metrics_agree(api: &FakeWatchApi, database: &Value, units: &[&Value]) {
+async fn assert_metrics_agree(world: &World, database: &Value, units: &[&Value]) {
     if units.iter().all(|unit| unit["needsBackup"] != true) {
         return;
     }
     let directory = TempDir::with(&[]);
-    let server = ServerProcess::with_kubeconfig(&directory, &api.listen_for_server().await, &[]);
+    let config = kubeconfig(&write_discarding_api(world).listen().await).to_string();
+    let server = ServerProcess::with_kubeconfig(&directory, &config, &[]);
     let [namespace, name] = ["namespace", "name"].map(|key| database[key].as_str().unwrap());
     let label = format!(" {namespace}/{name}\"");
     let has_problem = units.iter().any(|unit| !items(&unit["backupProblems"]).is_empty());
@@ -297,11 +294,8 @@ async fn assert_metrics_agree(api: &FakeWatchApi, database: &Value, units: &[&Va
 
 /// Compares `doctor` and the metrics, which need an API server, with what `databases` reads from the same one.
 fn assert_live_consumers_agree(world: &World, database: &Value) {
-    let objects: Vec<Object> =
-        world.objects.iter().map(|value| Object::new(value.clone()).unwrap()).collect();
     let runtime = tokio::runtime::Runtime::new().unwrap();
-    let api = cluster_of(&objects);
-    let directory = TempDir::with(&[("kubeconfig", &runtime.block_on(api.listen()))]);
+    let directory = runtime.block_on(LiveCluster::start(read_only_api(world))).dir;
     let run = |command: &str| {
         let mut command = firebreak_command(&[command, "--context", "--output=json"]);
         command.env("KUBECONFIG", directory.path().join("kubeconfig"));
@@ -316,7 +310,7 @@ fn assert_live_consumers_agree(world: &World, database: &Value) {
         .map(|unit| &unit["assessment"])
         .collect();
     let [namespace, name] = ["namespace", "name"].map(|key| live[key].as_str().unwrap());
-    runtime.block_on(assert_metrics_agree(&api, live, &of_resource));
+    runtime.block_on(assert_metrics_agree(world, live, &of_resource));
     let report = run("doctor");
     let findings: Vec<(&str, &str)> = items(&report["findings"])
         .iter()
@@ -344,33 +338,33 @@ fn assert_live_consumers_agree(world: &World, database: &Value) {
 }
 
 /// Checks one database of a world, and returns its assessment.
-fn check(objects: &[Object], random: &mut Rng) -> Option<Value> {
+fn check(world: &World, random: &mut Rng) -> Option<Value> {
     let noon: Timestamp = "2026-11-24T12:00:00Z".parse().unwrap();
-    let mut world = World {
-        objects: objects.iter().map(|object| object.value().clone()).collect(),
+    let mut snapshot = Snapshot {
+        world: world.clone(),
         now: noon + SignedDuration::from_hours(random.choice([0, 0, 30, 100])?),
     };
-    let database = random.choice(world.databases("databases"))?;
+    let database = random.choice(snapshot.databases("databases"))?;
     let members = items(&database["members"]);
     if random.u8(..3) == 0 {
-        world = world.without_member(random.choice(members)?);
+        snapshot = snapshot.without_member(random.choice(members)?);
     }
     if random.bool() {
-        world = world.with_backup(&database, random);
+        snapshot = snapshot.with_backup(&database, random);
     }
-    let assessed = world.find("databases", &database).unwrap();
+    let assessed = snapshot.find("databases", &database).unwrap();
     println!("{assessed}");
     let member = random.choice(members)?;
-    world.assert_agreement(&assessed, member);
-    world.assert_console_agrees(&assessed);
-    assert_live_consumers_agree(&world, &assessed);
+    snapshot.assert_agreement(&assessed, member);
+    snapshot.assert_console_agrees(&assessed);
+    assert_live_consumers_agree(&snapshot.world, &assessed);
 
-    let before = world.assurances(&database);
-    let after = world.clone().without_member(member).assurances(&database);
+    let before = snapshot.assurances(&database);
+    let after = snapshot.clone().without_member(member).assurances(&database);
     assert!(after.is_subset(&before), "losing {member} gives {after:?}");
-    let after = world.clone().with_empty_store().assurances(&database);
+    let after = snapshot.clone().with_empty_store().assurances(&database);
     assert!(after.is_subset(&before), "an empty store gives {after:?}");
-    let after = world.with_backup(&database, random).assurances(&database);
+    let after = snapshot.with_backup(&database, random).assurances(&database);
     assert!(after.is_superset(&before), "a backup gives {after:?}");
     Some(assessed["assessment"].clone())
 }
@@ -383,9 +377,9 @@ fn commands_agree_and_answers_move_the_right_way() {
     for seed in seeds((cases() / 2000).max(families.len() as u64)) {
         println!("seed {seed}");
         let mut random = Rng::with_seed(seed);
-        let objects =
+        let world =
             random.choice(&families[usize::try_from(seed).unwrap() % families.len()]).unwrap();
-        match std::panic::catch_unwind(move || check(objects, &mut random)) {
+        match std::panic::catch_unwind(move || check(world, &mut random)) {
             Ok(Some(assessment)) => {
                 seen.extend(["state", "backedUp"].map(|key| assessment[key].to_string()));
             }

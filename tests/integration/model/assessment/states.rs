@@ -2,14 +2,15 @@
 
 use serde_json::{Value, json};
 
-use crate::quick::guard::judge::spec::objects;
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::objects::list_of;
 use crate::support::shop::assert_output;
 use crate::support::source::source;
+use crate::support::world::World;
 
 fn switched_over() -> Vec<Value> {
     let file = source("tests/data/assessment/no-quorum-after-a-switchover/world.yaml");
-    objects(&file.text, &file.path).iter().map(|object| object.value().clone()).collect()
+    World::from_yaml(&file.text).objects
 }
 
 /// Runs a command on a Cluster with a backup, whose standbys report the timeline from before 09:57.
@@ -27,7 +28,7 @@ fn run(command: &[&str], patch: &Value, more: &[Value]) -> CommandOutput {
         more.iter().all(|other| other["metadata"]["name"] != item["metadata"]["name"])
     });
     items.extend_from_slice(more);
-    let world = json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
+    let world = list_of(&items).to_string();
     TempDir::with(&[("world.json", &world)]).run(&[command, &["--world=world.json"]].concat())
 }
 
@@ -98,11 +99,11 @@ fn failed_assertion_is_shown_until_a_drill_passes() {
 #[test]
 fn draft_of_a_drill_bounds_the_age_of_the_data_and_replaces_no_other() {
     let draft = |existing: &[Value]| run(&["init", "drill", "orders"], &json!({}), existing).out;
-    let first = objects(&draft(&[]), "draft")[0].value().clone();
+    let first = World::from_yaml(&draft(&[])).to_objects()[0].value().clone();
     assert_eq!(first["spec"]["native"]["restore"]["rpo"], "26h");
     let second = draft(&[first]);
     assert!(second.contains("already has SanctionedExperiment shop/orders-restore"), "{second}");
-    assert_ne!(objects(&second, "draft")[0].reference().name, "orders-restore");
+    assert_ne!(World::from_yaml(&second).to_objects()[0].reference().name, "orders-restore");
 }
 
 #[test]
@@ -298,7 +299,7 @@ fn running_first_backup_is_awaited_and_not_broken() {
     items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup",
         "metadata": {"name": "first", "namespace": "shop", "creationTimestamp": "2026-11-21T11:58:00Z"},
         "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "running", "startedAt": "2026-11-21T11:58:00Z"}}));
-    let world = json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string();
+    let world = list_of(&items).to_string();
     let dir = TempDir::with(&[("world.json", &world)]);
     let backups = dir.run(&["backups", "--world=world.json", NOW]);
     assert_output(&backups, 1, &["its first one is running"]);

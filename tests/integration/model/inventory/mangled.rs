@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use firebreak::base::object::Object;
 use firebreak::model::inventory::{Inventory, Origin};
 
-use crate::quick::guard::judge::spec::{objects, sections};
 use crate::support::mangle::{collect_paths, odd_values};
 use crate::support::source;
+use crate::support::spec::sections;
+use crate::support::world::World;
 
 /// Returns every object in the `yaml world` blocks of `tests/spec/databases`.
 fn spec_objects() -> Vec<Object> {
@@ -18,7 +19,7 @@ fn spec_objects() -> Vec<Object> {
         let text = std::fs::read_to_string(&path).unwrap();
         let blocks = sections(&text).into_iter().flat_map(|it| it.blocks);
         for block in blocks.filter(|block| block.info.starts_with("yaml world")) {
-            found.extend(objects(&text[block.range], &path.display().to_string()));
+            found.extend(World::from_yaml(&text[block.range]).to_objects());
         }
     }
     found

@@ -7,8 +7,8 @@ use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, watched_kinds};
 use serde_json::json;
 
-use crate::quick::model::inventory::facts::{example_world, policies, requests, watched_cluster};
-use crate::quick::model::inventory::unlistable::{policy, with_unlistable};
+use crate::support::examples::{default_policies, example_requests};
+use crate::support::world::{World, policy_with_limits, with_unlistable};
 
 /// Ranks a decision by strictness.
 fn rank(decision: Decision) -> u8 {
@@ -21,15 +21,15 @@ fn rank(decision: Decision) -> u8 {
 
 #[test]
 fn unlistable_kind_never_makes_a_verdict_more_permissive() {
-    let cluster = watched_cluster(&example_world());
+    let cluster = World::example().cache();
     let known = cluster.inventory();
-    let mut requests = requests();
+    let mut requests = example_requests();
     // An eviction would otherwise be retried for ever.
     requests.retain(|(_, request)| request.subresource != "eviction");
     let sets = [
-        policies(),
-        policy(&json!({"respectBudgets": true})),
-        policy(&json!({"database": {"backup": {"maxAge": "26h"}}})),
+        default_policies(),
+        policy_with_limits(&json!({"respectBudgets": true})),
+        policy_with_limits(&json!({"database": {"backup": {"maxAge": "26h"}}})),
     ];
     let decide = |inventory: &Inventory, set: &PolicySet, request: &Request| {
         rank(judge(inventory, set, request, examples::now()).decision)

@@ -2,26 +2,23 @@
 
 use serde_json::{Value, json};
 
-use super::library::objects;
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::objects::{blast_radius_policy, list_of};
 use crate::support::shop::assert_output;
-use crate::support::source::{source, sources};
+use crate::support::source::source;
+use crate::support::world::World;
 
 const TODAY: &str = "--now=2026-11-21T12:00:00Z";
 
-/// The library's world with other names for its databases, and with ProxySQL.
-struct World(TempDir);
+/// A directory with the library's world, with other names for its databases, and with ProxySQL.
+struct Project(TempDir);
 
-impl World {
+impl Project {
     fn with(change: impl Fn(&mut Value)) -> Self {
-        let files = sources("tests/data/experiments/world");
-        let mut items: Vec<Value> = files
-            .iter()
-            .flat_map(|file| objects(&file.path))
-            .map(|object| object.value().clone())
-            .collect();
-        items.iter_mut().for_each(change);
-        let text = json!({"apiVersion": "v1", "kind": "List", "items": items})
+        let mut world = World::load("tests/data/experiments/world");
+        world.objects.iter_mut().for_each(change);
+        let text = world
+            .to_list()
             .to_string()
             .replace("pg-eu", "orders")
             .replace("cluster1", "sales")
@@ -54,11 +51,11 @@ impl World {
 
 #[test]
 fn printed_experiment_has_no_name_of_the_example() {
-    let world = World::new();
+    let project = Project::new();
     for (database, id) in
         [("orders", "C21"), ("orders", "C30"), ("sales", "P03"), ("sales", "P13"), ("mysql", "M03")]
     {
-        let output = world.aim(database, id, TODAY);
+        let output = project.aim(database, id, TODAY);
         assert_output(&output, 0, &[]);
         for leftover in ["pg-eu", "cluster1", "haproxy", "mysql-primary", "may not connect"] {
             assert!(!output.out.contains(leftover), "{leftover}: {}", output.out);
@@ -74,7 +71,7 @@ fn ramp_has_an_experiment_for_each_step() {
         "latency: 1000ms",
         "orders-c27-step3 --wait && firebreak run",
     ];
-    let output = World::new().aim("orders", "C27", TODAY);
+    let output = Project::new().aim("orders", "C27", TODAY);
     for part in expected {
         assert!(
             output.out.replace(['"', '\''], "").contains(part),
@@ -86,11 +83,11 @@ fn ramp_has_an_experiment_for_each_step() {
 
 #[test]
 fn native_fault_that_will_disappoint_gets_a_warning() {
-    let world = World::new();
+    let project = Project::new();
     let suite = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentSuite", "metadata": {"name": "all"},
         "spec": {"every": "30d", "selector": {"namespaces": ["shop"]}, "steps": [{"name": "primary-shutdown"}, {"name": "partition"}]}});
     assert_output(
-        &world.check(&suite.to_string()),
+        &project.check(&suite.to_string()),
         1,
         &["smartShutdownTimeout", "runs are inconclusive"],
     );
@@ -102,23 +99,23 @@ fn native_fault_that_will_disappoint_gets_a_warning() {
         let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment", "metadata": {"name": "trial", "namespace": "shop"},
             "spec": {"hypothesis": "It recovers.", "database": {"kind": "Cluster", "name": "orders"}, "targets": "Primary", "native": native,
                 "safety": {"probes": [{"name": "reads", "sql": {}}]}, "objectives": {"maxDowntime": "1m"}}});
-        let output = world.check(&experiment.to_string());
+        let output = project.check(&experiment.to_string());
         assert_eq!(output.out.contains(warning), is_expected, "{}", output.describe());
     }
 }
 
 #[test]
 fn unintended_denial_gets_no_exemption() {
-    let world = World::new();
+    let project = Project::new();
     let policy = source("manifests/experiments/policy.yaml").text;
-    world.0.add("policy.yaml", &policy.replace("minHealthy: 2", "minHealthy: 3"));
+    project.0.add("policy.yaml", &policy.replace("minHealthy: 2", "minHealthy: 3"));
     for (database, id, code, cause) in [
         ("orders", "C02", 1, "MinHealthyBreached"),
         ("orders", "P01", 2, "has no experiment"),
         ("orders --application=http://orders-rw.shop.svc", "C13", 1, "leads to a database"),
         ("minio", "C01", 2, "leave out --library"),
     ] {
-        let output = world.aim(database, id, TODAY);
+        let output = project.aim(database, id, TODAY);
         assert_eq!((output.code, output.out.as_str()), (Some(code), ""));
         assert!(output.err.contains(cause), "{}", output.err);
     }
@@ -126,27 +123,26 @@ fn unintended_denial_gets_no_exemption() {
 
 #[test]
 fn only_a_sanctioned_run_may_hit_the_primary() {
-    let world = World::new();
+    let project = Project::new();
     let protect = |limits: Value| {
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "own"}, "spec": {"limits": {"database": limits}}});
-        world.0.add("policy.yaml", &policy.to_string());
+        let policy = blast_radius_policy("own", &json!({"limits": {"database": limits}}));
+        project.0.add("policy.yaml", &policy.to_string());
     };
     let for_runs = json!({"primaryInRuns": "WithHealthyStandby"});
     protect(for_runs.clone());
     // A kill by Chaos Mesh, and a Job that only speaks SQL.
-    for experiment in ["C02", "C21"].map(|id| world.aim("orders", id, TODAY).out) {
+    for experiment in ["C02", "C21"].map(|id| project.aim("orders", id, TODAY).out) {
         assert!(!experiment.contains("kind: Exemption"), "{experiment}");
         protect(json!({}));
-        assert_output(&world.check(&experiment), 1, &["PrimaryAtRisk", "primaryInRuns"]);
+        assert_output(&project.check(&experiment), 1, &["PrimaryAtRisk", "primaryInRuns"]);
         protect(json!({"primaryInRuns": "WithHealthyStandby", "minStandbys": 3}));
-        assert_output(&world.check(&experiment), 1, &["StandbysTooFew"]);
+        assert_output(&project.check(&experiment), 1, &["StandbysTooFew"]);
         protect(for_runs.clone());
-        assert_output(&world.check(&experiment), 0, &[]);
+        assert_output(&project.check(&experiment), 0, &[]);
     }
     let mut imitation = kill("shop", "orders-1");
     imitation["metadata"]["annotations"] = json!({"firebreak.dev/fence": "1"});
-    assert_output(&world.check(&imitation.to_string()), 1, &["PrimaryAtRisk"]);
+    assert_output(&project.check(&imitation.to_string()), 1, &["PrimaryAtRisk"]);
 }
 
 fn kill(namespace: &str, pod: &str) -> Value {
@@ -157,7 +153,7 @@ fn kill(namespace: &str, pod: &str) -> Value {
 #[test]
 fn fault_that_cannot_work_names_the_cause() {
     let with_containers = |patch: Value| {
-        World::with(move |object| {
+        Project::with(move |object| {
             for container in object
                 .pointer_mut("/spec/containers")
                 .and_then(Value::as_array_mut)
@@ -178,22 +174,22 @@ fn fault_that_cannot_work_names_the_cause() {
         .replace("pod-network-loss", "disk-fill")
         .replace("NETWORK_PACKET_LOSS", "FILL");
     assert!(read_only.check(&fill).out.contains("read-only root"));
-    assert!(World::new().check(&fill).out.contains("ephemeral-storage limit"));
+    assert!(Project::new().check(&fill).out.contains("ephemeral-storage limit"));
     assert!(!limited.check(&fill).out.contains("ephemeral-storage limit"));
 }
 
 #[test]
 fn partition_that_a_network_policy_undoes_is_not_drafted() {
-    let world = World::new();
+    let project = Project::new();
     for (egress, expected) in
         [(json!([{}]), "NetworkPolicy chart allows"), (json!([]), "name: mysql-partition")]
     {
         let policy = json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
             "metadata": {"name": "chart", "namespace": "default"},
             "spec": {"podSelector": {}, "policyTypes": ["Ingress", "Egress"], "ingress": [{}], "egress": egress}});
-        world.0.add("more.json", &policy.to_string());
+        project.0.add("more.json", &policy.to_string());
         assert_output(
-            &world.run(&format!(
+            &project.run(&format!(
                 "init experiment mysql --world=more.json --policy=policy.yaml {TODAY}"
             )),
             0,
@@ -204,17 +200,17 @@ fn partition_that_a_network_policy_undoes_is_not_drafted() {
 
 #[test]
 fn manual_backup_holds_off_chaos_until_it_ends() {
-    let world = World::new();
-    world.0.add("kill.json", &kill("default", "mysql-secondary-0").to_string());
+    let project = Project::new();
+    project.0.add("kill.json", &kill("default", "mysql-secondary-0").to_string());
     for (condition, code) in [("Suspended", 1), ("Complete", 0), ("Failed", 0)] {
         let owner = json!({"apiVersion": "batch/v1", "kind": "CronJob", "name": "mysql-backup", "controller": true});
         let job = json!({"apiVersion": "batch/v1", "kind": "Job",
             "metadata": {"name": "by-hand", "namespace": "default", "ownerReferences": [owner]},
             "spec": {"template": {"spec": {"containers": [{"name": "dump", "image": "dump"}]}}},
             "status": {"conditions": [{"type": condition, "status": if code == 0 { "True" } else { "False" }}]}});
-        world.0.add("job.json", &job.to_string());
+        project.0.add("job.json", &job.to_string());
         let output =
-            world.run(&format!("check kill.json --world=job.json --policy=policy.yaml {TODAY}"));
+            project.run(&format!("check kill.json --world=job.json --policy=policy.yaml {TODAY}"));
         assert_output(&output, code, &[]);
         assert_eq!(output.out.contains("Job by-hand"), code == 1);
     }
@@ -229,10 +225,11 @@ fn workloads_named_after_one_application_are_one_database() {
                     "metadata": {"labels": {"app": "leads", "role": role}},
                     "spec": {"containers": [{"name": "postgres", "image": "postgres:17", "ports": [{"containerPort": 5432}]}]}}}})
         });
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": items});
-        let world = World::new();
-        world.0.add("more.json", &list.to_string());
-        let listed = world.run("databases --world=more.json --namespace=crm --output=json").json();
+        let list = list_of(&items);
+        let project = Project::new();
+        project.0.add("more.json", &list.to_string());
+        let listed =
+            project.run("databases --world=more.json --namespace=crm --output=json").json();
         listed["databases"]
             .as_array()
             .unwrap()
@@ -246,7 +243,7 @@ fn workloads_named_after_one_application_are_one_database() {
 
 #[test]
 fn scenario_with_remarks_and_ranges_is_imported_and_covered() {
-    let world = World::new();
+    let project = Project::new();
     let list = json!([{
         "scenario": "Ingress/VIP failure (no proxy answers)", "primary_recovery_method": "Wait", "alternate_fallback": "Connect directly",
         "detection_signals": "An alert", "rto_target": "5–10 minutes (by day)", "rpo_target": "N/A (no data moves)",
@@ -256,18 +253,18 @@ fn scenario_with_remarks_and_ranges_is_imported_and_covered() {
         "chaos_type": "pod-delete", "target_label": "app.kubernetes.io/component=proxysql", "app_kind": "statefulset",
         "expected_recovery": "service_endpoints", "mttr_seconds": 600, "poll_interval": 10, "total_chaos_duration": 60, "chaos_interval": 10,
     }]);
-    world.0.add("list.json", &list.to_string());
-    assert_output(&world.0.run(&["dr", "validate", "list.json"]), 0, &["0 errors, 0 warnings"]);
-    let imported = world
+    project.0.add("list.json", &list.to_string());
+    assert_output(&project.0.run(&["dr", "validate", "list.json"]), 0, &["0 errors, 0 warnings"]);
+    let imported = project
         .run(&format!("dr import list.json --namespace=percona --database=percona/sales {TODAY}"));
     assert_output(
         &imported,
         0,
         &["name: sales-proxysql", "host: sales-proxysql.percona.svc", "approval: Required"],
     );
-    world.0.add("proxy.yaml", &world.aim("sales", "P12", TODAY).out);
+    project.0.add("proxy.yaml", &project.aim("sales", "P12", TODAY).out);
     assert_output(
-        &world.run("dr coverage list.json proxy.yaml"),
+        &project.run("dr coverage list.json proxy.yaml"),
         0,
         &["  8  Ingress", "has experiment percona/sales-p12"],
     );
@@ -276,7 +273,7 @@ fn scenario_with_remarks_and_ranges_is_imported_and_covered() {
 #[test]
 fn drill_of_a_dump_has_a_server_and_an_assertion() {
     assert_output(
-        &World::new().run("init drill mysql"),
+        &Project::new().run("init drill mysql"),
         0,
         &["name: server", "MYSQL_ROOT_PASSWORD", "has-tables", "container `fetch`"],
     );
@@ -284,7 +281,7 @@ fn drill_of_a_dump_has_a_server_and_an_assertion() {
 
 #[test]
 fn experiment_whose_premise_is_false_is_not_printed() {
-    let world = World::with(|object| {
+    let project = Project::with(|object| {
         if object["kind"] == "Node" {
             object["metadata"]["labels"]["topology.kubernetes.io/zone"] = json!("one");
         } else if object["kind"] == "Cluster" {
@@ -295,32 +292,34 @@ fn experiment_whose_premise_is_false_is_not_printed() {
         }
     });
     for (id, cause) in [("C19", "another zone"), ("C03", "no synchronous standby")] {
-        assert!(world.aim("orders", id, TODAY).err.contains(cause), "{id}");
+        assert!(project.aim("orders", id, TODAY).err.contains(cause), "{id}");
     }
 }
 
 #[test]
 fn mistaken_names_in_an_experiment_are_reported() {
-    let world = World::new();
-    let kill = world.aim("orders", "C04", TODAY).out.replace("- postgres\n", "- server\n");
-    assert_output(&world.check(&kill), 0, &["has none of the containers"]);
+    let project = Project::new();
+    let kill = project.aim("orders", "C04", TODAY).out.replace("- postgres\n", "- server\n");
+    assert_output(&project.check(&kill), 0, &["has none of the containers"]);
     let stress =
-        world.aim("orders", "C06", TODAY).out.replace("evidenceProbe: un", "evidenceProbe: ");
-    assert!(world.check(&stress).describe().contains("the name of a probe in spec.safety.probes"));
+        project.aim("orders", "C06", TODAY).out.replace("evidenceProbe: un", "evidenceProbe: ");
+    assert!(
+        project.check(&stress).describe().contains("the name of a probe in spec.safety.probes")
+    );
 }
 
 #[test]
 fn list_says_which_faults_lack_their_tool() {
     for (account, is_installed) in [("chaos-controller-manager", true), ("default", false)] {
-        let world = World::with(|object| {
+        let project = Project::with(|object| {
             if object["spec"]["serviceAccountName"] == "chaos-controller-manager" {
                 object["spec"]["serviceAccountName"] = json!("default");
             }
         });
         let controller = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "controller", "namespace": "tools"},
             "spec": {"serviceAccountName": account, "containers": [{"name": "controller"}]}});
-        world.0.add("controller.json", &controller.to_string());
-        let list = world.aim("orders --world=controller.json", "", TODAY).out;
+        project.0.add("controller.json", &controller.to_string());
+        let list = project.aim("orders --world=controller.json", "", TODAY).out;
         let line = |tool: &str| list.lines().find(|line| line.contains(tool)).unwrap();
         assert_eq!(line("PodChaos").contains("needs Chaos Mesh"), !is_installed, "{list}");
         assert!(!line("native").contains("Chaos Mesh"), "{list}");

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use firebreak::base::object::Object;
-use firebreak::base::yaml;
 use firebreak::chaos::ReferencedObjects;
 use firebreak::run::sanctioned::{CompiledExperiment, KIND};
 use serde_json::Value;
 
-use crate::support::source::{source, sources};
+use crate::support::source::sources;
+use crate::support::world::World;
 
 /// Directory of the library.
 pub(super) const LIBRARY_DIR: &str = "manifests/experiments/";
@@ -116,14 +116,6 @@ fn compile(file: &str, object: &Object) -> CompiledExperiment {
     })
 }
 
-/// Returns all objects in a YAML file.
-pub(super) fn objects(path: &str) -> Vec<Object> {
-    let text = source(path).text;
-    let values = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    let values = values.map(|document| document.unwrap().value);
-    values.filter(|value| *value != Value::Null).map(|value| Object::new(value).unwrap()).collect()
-}
-
 /// Returns the entries that inject a fault, which restore drills do not.
 pub(super) fn faults() -> impl Iterator<Item = Entry> {
     entries().into_iter().filter(|it| it.restore().is_none())
@@ -136,7 +128,7 @@ pub(super) fn entries() -> Vec<Entry> {
     let experiments = names.filter(|name| !SUPPORT_FILES.contains(&name.as_str()));
     let mut all: Vec<Entry> = experiments
         .map(|name| {
-            let mut found = objects(&format!("{LIBRARY_DIR}{name}"));
+            let mut found = World::load(&format!("{LIBRARY_DIR}{name}")).to_objects();
             assert_eq!(found.len(), 1, "{name} must contain exactly one object");
             Entry::read(&name, found.remove(0))
         })

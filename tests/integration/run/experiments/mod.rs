@@ -26,7 +26,8 @@ use firebreak::run::{native, pin};
 
 use crate::manifests::webhook_config::assert_up_to_date;
 use crate::support::source::root;
-use library::{COMPONENTS, Entry, entries, faults, objects};
+use crate::support::world::World;
+use library::{COMPONENTS, Entry, entries, faults};
 
 /// Number of scenarios for each ID prefix.
 const SCENARIOS: [(char, usize); 5] = [('P', 22), ('C', 32), ('M', 12), ('X', 5), ('R', 6)];
@@ -58,8 +59,8 @@ fn load_inventory(parts: &[&str]) -> Arc<Inventory> {
 
 /// Compiles the policies, with the exemptions whose names satisfy `wanted`.
 fn policies(wanted: impl Fn(&str) -> bool) -> PolicySet {
-    let mut all = objects("manifests/experiments/policy.yaml");
-    let exemptions = objects("tests/data/experiments/exemptions.yaml").into_iter();
+    let mut all = World::load("manifests/experiments/policy.yaml").to_objects();
+    let exemptions = World::load("tests/data/experiments/exemptions.yaml").to_objects().into_iter();
     all.extend(exemptions.filter(|it| wanted(&it.reference().name)));
     PolicySet::compile(&all).unwrap()
 }

@@ -5,7 +5,9 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use super::{CNPG, CRUNCHY, Drill, PXC, RUN, SCRATCH, path};
+use super::{CNPG, CRUNCHY, Drill, PXC, RUN, SCRATCH};
+use crate::support::fake_api::{Action, path_of};
+use crate::support::objects::merged;
 
 const ROW: &str = "DETAIL: Key (card)=(4111111111111111) already exists.";
 
@@ -17,7 +19,7 @@ impl Drill {
             "metadata": {"name": format!("job-{index}"), "namespace": "db", "labels": {"cnpg.io/cluster": SCRATCH}},
             "status": {"phase": "Failed", "containerStatuses": [{"name": "full-recovery", "state": {"terminated": exit}}]}});
         let text = format!("{ROW}\n{log} {ROW}\n");
-        self.cluster.store().logs.insert(format!("{}/log", path(&pod)), text);
+        self.set_log(&pod, &text);
         self.put(&pod);
     }
 
@@ -80,7 +82,7 @@ async fn crunchy_job_that_retries_a_point_in_time_forever_ends_the_drill() {
     let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "job", "namespace": "db", "labels": labels},
         "status": {"phase": "Running", "containerStatuses": [running]}});
     let log = "FATAL:  recovery ended before configured recovery target was reached";
-    drill.cluster.store().logs.insert(format!("{}/log", path(&pod)), log.to_owned());
+    drill.set_log(&pod, log);
     drill
         .run(async {
             drill.created().await;
@@ -104,7 +106,7 @@ fn held_job(name: &str, restore: &str) -> Value {
 async fn percona_job_is_released_only_once_its_scratch_restore_is_gone() {
     let drill = Drill::new(PXC, &json!({}));
     let jobs = [held_job("own", SCRATCH), held_job("other", "restore-of-a-user")];
-    let existing = || jobs.each_ref().map(|job| drill.cluster.get(&path(job)).is_some());
+    let existing = || jobs.each_ref().map(|job| drill.cluster.get(&path_of(job)).is_some());
     drill
         .run(async {
             drill.created().await;
@@ -125,7 +127,7 @@ async fn percona_job_is_released_only_once_its_scratch_restore_is_gone() {
 async fn percona_version_that_can_delete_the_secret_of_the_source_is_refused() {
     let drill = Drill::new(PXC, &json!({}));
     let version = json!({"spec": {"crVersion": "1.16.1"}});
-    drill.cluster.patch(&path(&drill.source()), &version);
+    drill.cluster.patch(&path_of(&drill.source()), &version);
     drill.run(drill.closed()).await;
     assert_eq!(drill.result(), "Error Unsupported");
 }
@@ -136,7 +138,13 @@ async fn drill_that_loses_its_role_closes_and_leaves_its_instance_to_the_garbage
     drill
         .run(async {
             drill.created().await;
-            drill.cluster.store().forbidden = &["/persistentvolumeclaims", "/clusters/restore-"];
+            drill.cluster.on(
+                |request| {
+                    request.is_for("persistentvolumeclaims")
+                        || request.path().contains("/clusters/restore-")
+                },
+                Action::fail(403, r#"User "a" cannot get resource "b" in API group "c""#),
+            );
             drill.cluster.patch(RUN, &json!({"spec": {"abort": true}}));
             drill.until(|| drill.cluster.phase() == "Closed").await;
             assert_eq!(drill.result(), "Aborted UserAbort");
@@ -158,8 +166,8 @@ async fn run_that_cannot_clean_up_holds_only_a_namespace_that_is_not_being_delet
             assert_eq!(drill.cluster.phase(), "Reverting");
             let namespace =
                 json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db"}});
-            let namespace = super::merged(namespace, &deleted);
-            drill.cluster.store().put("/api/v1/namespaces/db", namespace);
+            let namespace = merged(namespace, &deleted);
+            drill.cluster.create(namespace);
             sleep(Duration::from_secs(10)).await;
             assert_eq!(drill.cluster.get(RUN), None);
         })

@@ -3,11 +3,10 @@
 use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
-use super::{
-    ALL, CNPG, CNPG_PLUGIN, CRUNCHY, Database, Drill, PLAIN, PXC, SCRATCH, job, merged, path,
-    restore,
-};
-use crate::quick::model::inventory::upstream_schemas::{problems, schemas};
+use super::{ALL, CNPG, CNPG_PLUGIN, CRUNCHY, Database, Drill, PLAIN, PXC, SCRATCH, job, restore};
+use crate::support::fake_api::{Write, path_of};
+use crate::support::objects::merged;
+use crate::support::upstream_crds::{problems, schemas};
 
 /// Returns the objects that a drill creates, by kind.
 async fn created(database: Database, fields: &Value) -> Value {
@@ -44,11 +43,9 @@ async fn drill_writes_only_to_its_instance_its_run_and_its_proof() {
         let drill = Drill::new(database, &json!({}));
         drill.succeed().await;
         assert_eq!(drill.result(), "Passed Restored", "{database:?}");
-        for (method, path) in &drill.cluster.store().writes {
+        for Write { method, path, .. } in drill.cluster.writes() {
             let own = [SCRATCH, "/scratch-0", "/apis/firebreak.dev/", "/events/"];
-            // An access review is a question, which the API server does not store.
-            let is_review = path.contains("/selfsubjectaccessreviews/");
-            assert!(is_review || own.iter().any(|it| path.contains(it)), "{method} {path}");
+            assert!(own.iter().any(|it| path.contains(it)), "{method} {path}");
         }
     }
 }
@@ -128,8 +125,8 @@ async fn percona_restores_the_last_good_backup_into_a_cluster_that_neither_archi
 async fn percona_finalizer_that_deletes_secrets_never_meets_the_secret_of_the_source() {
     let drill = Drill::new(PXC, &json!({}));
     drill.succeed().await;
-    let history = drill.cluster.store().history.clone();
-    let versions = history.iter().map(|(_, event)| &event["object"]);
+    let history = drill.cluster.history();
+    let versions = history.iter().map(|change| &change.object);
     let with_finalizer =
         versions.filter(|it| it["metadata"]["finalizers"][0] == "percona.com/delete-pxc-pvc");
     let mut secrets: Vec<&Value> = with_finalizer.map(|it| &it["spec"]["secretsName"]).collect();
@@ -206,7 +203,7 @@ async fn sweep_deletes_a_late_instance_but_no_database_that_only_has_its_labels(
             drill.come_up(&late);
             drill.closed().await;
             let labels = json!({"metadata": {"labels": late["metadata"]["labels"]}});
-            drill.cluster.patch(&path(&drill.source()), &labels);
+            drill.cluster.patch(&path_of(&drill.source()), &labels);
             drill.put(&late);
             drill.until(|| drill.scratch().is_empty()).await;
             tokio::time::sleep(std::time::Duration::from_mins(1)).await;

@@ -7,9 +7,12 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::{
-    ALL, CNPG, CNPG_PLUGIN, CRUNCHY, Drill, GROUP, PLAIN, PXC, RUN, SCRATCH, TIMEOUT, clock, lead,
-    path, restore,
+    ALL, CNPG, CNPG_PLUGIN, CRUNCHY, Drill, GROUP, PLAIN, PXC, RUN, SCRATCH, TIMEOUT, clock,
+    restore,
 };
+use crate::support::fake_api::path_of;
+use crate::support::objects::blast_radius_policy;
+use crate::support::run_cluster::lead;
 
 #[tokio::test(start_paused = true)]
 async fn passed_drill_records_its_figures_in_a_proof_that_the_database_owns() {
@@ -114,7 +117,7 @@ async fn source_that_is_missing_or_cannot_be_restored_ends_the_drill() {
     ] {
         let drill = Drill::new(database, &change);
         let patch = json!({"spec": source});
-        drill.cluster.patch(&path(&drill.source()), &patch);
+        drill.cluster.patch(&path_of(&drill.source()), &patch);
         drill.run(drill.closed()).await;
         assert_eq!(drill.result(), result, "{database:?} {source}");
     }
@@ -131,10 +134,10 @@ async fn missing_backup_ends_the_drill_before_anything_is_created() {
         (PXC, json!({}), json!({"metadata": {"creationTimestamp": "2026-10-01T09:00:00Z"}})),
     ] {
         let drill = Drill::new(database, &change);
-        drill.cluster.patch(&path(&drill.source()), &source);
+        drill.cluster.patch(&path_of(&drill.source()), &source);
         drill.run(drill.closed()).await;
         assert_eq!(drill.result(), "Failed NoBackup", "{database:?} {source}");
-        assert!(drill.cluster.store().writes.iter().all(|it| !it.1.contains(SCRATCH)));
+        assert!(drill.cluster.writes().iter().all(|write| !write.path.contains(SCRATCH)));
     }
 }
 
@@ -162,10 +165,10 @@ async fn interrupted_drill_deletes_its_instance() {
         (|it| it.cluster.patch(RUN, &json!({"status": {"restore": null}})), "Error StatusTampered"),
         (
             |it| {
-                let first = path(
+                let first = path_of(
                     &it.find(|of| of["kind"] == PXC.0 && of["metadata"]["name"] == SCRATCH)[0],
                 );
-                it.cluster.store().remove(&first);
+                it.cluster.remove(&first);
             },
             "Error ScratchDeleted",
         ),
@@ -195,19 +198,18 @@ async fn dry_run_and_missing_approval_create_nothing() {
         drill.cluster.patch(RUN, &json!({"spec": run}));
         drill.run(drill.closed()).await;
         assert_eq!(drill.result(), result);
-        assert!(drill.cluster.store().writes.iter().all(|it| !it.1.contains(SCRATCH)));
+        assert!(drill.cluster.writes().iter().all(|write| !write.path.contains(SCRATCH)));
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn schedule_starts_a_drill_outside_the_windows_for_chaos() {
     let drill = Drill::new(CNPG, &json!({"schedules": [{"schedule": "30 10 * * *"}]}));
-    drill.cluster.store().remove(RUN);
+    drill.cluster.remove(RUN);
     let blackout =
         json!({"name": "freeze", "from": "2026-01-01T00:00:00Z", "to": "2027-01-01T00:00:00Z"});
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"windows": {"blackouts": [blackout]}}});
-    drill.cluster.store().put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
+    let policy = blast_radius_policy("p", &json!({"windows": {"blackouts": [blackout]}}));
+    drill.cluster.create(policy);
     let views: &dyn firebreak::cluster::k8s::view::ViewSource = &drill.cluster;
     assert_eq!(views.view(clock()()).policies.broken(), []);
     let clusters = || drill.cluster.list("/apis/postgresql.cnpg.io/v1/clusters").len();
@@ -219,7 +221,7 @@ async fn new_leader_after_every_write_creates_each_object_once_and_records_the_p
     for database in [CNPG, PXC, PLAIN] {
         let drill = Drill::new(database, &json!({}));
         let clock = clock();
-        let writes = || drill.cluster.store().writes.len();
+        let writes = || drill.cluster.writes().len();
         let leaders = async {
             loop {
                 let before = writes();
@@ -233,8 +235,10 @@ async fn new_leader_after_every_write_creates_each_object_once_and_records_the_p
         };
         tokio::select! { () = leaders => {}, () = scenario => {} }
         assert_eq!((drill.result().as_str(), drill.proofs().len()), ("Passed Restored", 1));
-        let all = drill.cluster.store().writes.clone();
-        let created = all.iter().filter(|it| it.0 == Method::POST && it.1.ends_with(SCRATCH));
+        let all = drill.cluster.writes();
+        let created = all
+            .iter()
+            .filter(|write| write.method == Method::POST && write.path.ends_with(SCRATCH));
         assert_eq!(created.count(), if database == PXC { 2 } else { 1 });
     }
 }

@@ -10,12 +10,12 @@ mod validation;
 
 use std::time::Duration;
 
-use firebreak::base::object::Object;
 use serde_json::{Value, json};
 
-use crate::quick::guard::judge::spec::objects;
-use crate::support::fake_cluster::{FakeCluster, GROUP, RUN, clock, lead, lead_during};
-use crate::support::source::source;
+use crate::support::fake_api::{Action, Reply, path_of};
+use crate::support::objects::merged;
+use crate::support::run_cluster::{GROUP, RUN, RunCluster, clock, lead_during};
+use crate::support::world::World;
 
 const TIMEOUT: Duration = Duration::from_mins(45);
 const RUN_UID: &str = "0f5f5a3e-8a6b-4c1d-9e2f-000000000001";
@@ -39,11 +39,6 @@ fn job() -> Value {
         {"name": "restore", "image": "mysql:8.4"}]}}})
 }
 
-fn merged(mut base: Value, patch: &Value) -> Value {
-    json_patch::merge(&mut base, patch);
-    base
-}
-
 /// Returns the spec of a drill, with `change` merged over it.
 fn spec(database: Database, change: &Value) -> Value {
     let restore = match database {
@@ -60,29 +55,20 @@ fn restore(fields: &Value) -> Value {
     json!({"native": {"restore": fields}})
 }
 
-fn path(object: &Value) -> String {
-    let object = Object::new(object.clone()).unwrap();
-    let it = object.reference();
-    let root = if it.group.is_empty() { "api" } else { "apis" };
-    let plural = it.kind.to_lowercase().replace("policy", "policie");
-    format!("/{root}/{}/namespaces/db/{plural}s/{}", it.api_version(), it.name)
-}
-
 /// A cluster with every kind of source, a drill of one of them, and a run.
 struct Drill {
-    cluster: FakeCluster,
+    cluster: RunCluster,
     database: Database,
 }
 
 impl Drill {
     fn new(database: Database, change: &Value) -> Self {
-        let cluster = FakeCluster::new(&spec(database, change));
+        let cluster = RunCluster::new(&spec(database, change));
         let annotations = json!({"metadata": {"annotations": {"firebreak.dev/database": "mysql"}}});
         cluster.patch("/apis/apps/v1/namespaces/db/statefulsets/ledger", &annotations);
         let drill = Self { cluster, database };
-        let world = source("tests/data/restore-sources.yaml").text;
-        for object in objects(&world, "restore-sources.yaml") {
-            drill.put(object.value());
+        for object in World::load("tests/data/restore-sources.yaml").objects {
+            drill.cluster.create(object);
         }
         drill.cluster.create_run(&json!({"experiment": "drill"}));
         drill.cluster.patch(RUN, &json!({"metadata": {"uid": RUN_UID}}));
@@ -90,12 +76,18 @@ impl Drill {
     }
 
     fn put(&self, object: &Value) {
-        self.cluster.store().put(&path(object), object.clone());
+        self.cluster.create(object.clone());
     }
 
     fn find(&self, matches: impl Fn(&Value) -> bool) -> Vec<Value> {
-        let store = self.cluster.store();
-        store.objects.values().filter(|it| matches(it)).cloned().collect()
+        self.cluster.select(matches)
+    }
+
+    /// Makes a pod's log readable.
+    fn set_log(&self, pod: &Value, log: &str) {
+        let path = format!("{}/log", path_of(pod));
+        self.cluster
+            .on(move |request| request.path() == path, Action::Respond(Reply::text(200, log)));
     }
 
     fn source(&self) -> Value {
@@ -136,7 +128,7 @@ impl Drill {
     }
 
     fn report(&self, object: &Value, status: &Value) {
-        self.cluster.patch(&path(object), &json!({"status": status}));
+        self.cluster.patch(&path_of(object), &json!({"status": status}));
     }
 
     /// Creates the instance's pod with this status, and its volume.
@@ -176,10 +168,10 @@ impl Drill {
             let mut all = self.scratch();
             all.retain(|it| it["metadata"]["deletionTimestamp"].is_string());
             for object in all {
-                self.cluster.store().remove(&path(&object));
+                self.cluster.remove(&path_of(&object));
             }
             if self.scratch().is_empty() {
-                self.cluster.store().remove(POD);
+                self.cluster.remove(POD);
             }
             self.cluster.phase() == "Closed"
         })

@@ -5,7 +5,8 @@ use std::time::Duration;
 use serde_json::{Value, json};
 use tokio::time::sleep;
 
-use super::{ALL, CNPG, CRUNCHY, Drill, SCRATCH, path};
+use super::{ALL, CNPG, CRUNCHY, Drill, SCRATCH};
+use crate::support::fake_api::path_of;
 
 impl Drill {
     /// Returns the run's NetworkPolicies.
@@ -42,16 +43,17 @@ async fn policy_blocks_database_ports_from_before_the_instance_until_its_pods_ar
         let member = json!({"spec": {"containers": [{"name": "main", "ports": ports}]}});
         drill.cluster.patch("/api/v1/namespaces/db/pods/ledger-0", &member);
         drill.succeed().await;
-        let history = drill.cluster.store().history.clone();
+        let history = drill.cluster.history();
         let position = |event: &str, name: &str| {
-            let is_it =
-                |(path, found): &(String, Value)| path.ends_with(name) && found["type"] == event;
-            history.iter().position(is_it).unwrap()
+            let mut changes = history.iter();
+            changes
+                .position(|change| change.event == event && path_of(&change.object).ends_with(name))
+                .unwrap()
         };
         assert!(position("ADDED", "-egress") < position("ADDED", SCRATCH));
         assert!(position("DELETED", "pods/scratch-0") < position("DELETED", "-egress"));
-        let spec = &history[position("ADDED", "-egress")].1["object"]["spec"];
-        let pod = &history[position("ADDED", "pods/scratch-0")].1["object"];
+        let spec = &history[position("ADDED", "-egress")].object["spec"];
+        let pod = &history[position("ADDED", "pods/scratch-0")].object;
         for (key, value) in spec["podSelector"]["matchLabels"].as_object().unwrap() {
             assert_eq!(&pod["metadata"]["labels"][key], value);
         }
@@ -102,14 +104,14 @@ async fn policy_is_withdrawn_when_another_starts_to_isolate_the_pods() {
         })
         .await;
     assert_eq!(drill.policy_types(), json!(["Ingress"]));
-    assert!(drill.cluster.get(&path(&own)).is_some());
+    assert!(drill.cluster.get(&path_of(&own)).is_some());
     assert!(drill.isolation().starts_with("not in force"), "{}", drill.isolation());
 }
 
 #[tokio::test(start_paused = true)]
 async fn drill_runs_without_the_permission_for_policies_and_says_so() {
     let drill = Drill::new(CNPG, &json!({}));
-    drill.cluster.store().rejected_writes = Some(("networkpolicies", 403));
+    drill.cluster.reject_writes("networkpolicies", 403);
     drill.succeed().await;
     assert_eq!(drill.result(), "Passed Restored");
     assert!(drill.isolation().starts_with("not in force: failed to create"));

@@ -3,8 +3,9 @@
 use base64::Engine as _;
 use serde_json::{Value, json};
 
-use super::{Drill, PLAIN, merged, restore};
+use super::{Drill, PLAIN, restore};
 use crate::server::probes::engines::{DatabaseServer, Engine, PASSWORD, USER};
+use crate::support::objects::merged;
 
 /// Runs a drill, and returns its result and message.
 async fn run(login: &Value, change: &Value) -> String {

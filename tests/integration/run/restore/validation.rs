@@ -6,8 +6,8 @@ use firebreak::run::sanctioned::CompiledExperiment;
 use serde_json::{Value, json};
 
 use super::{ALL, CNPG, Database, PLAIN, restore, spec};
-use crate::quick::guard::judge::spec::objects;
 use crate::support::source::source;
+use crate::support::world::World;
 
 /// Returns the fields that are rejected.
 fn rejected(database: Database, change: &Value) -> String {
@@ -27,7 +27,7 @@ fn minimal_and_documented_drills_are_accepted() {
     let page = source("docs/guides/restore-drills.md").text;
     let blocks = page.split("```yaml\n").skip(1).map(|it| it.split("```").next().unwrap());
     let [whole, part] = <[&str; 2]>::try_from(blocks.collect::<Vec<_>>()).unwrap();
-    let whole = objects(whole, "the page").remove(0);
+    let whole = World::from_yaml(whole).to_objects().remove(0);
     CompiledExperiment::compile(&whole, ReferencedObjects::NONE).unwrap();
     let part =
         firebreak::base::yaml::read(part, firebreak::base::yaml::MAX_DOCUMENT_BYTES).remove(0);

@@ -9,7 +9,7 @@ use firebreak::run::evidence::Confirmation;
 use firebreak::run::observed::{TargetingError, TargetingErrorReason, WindowClosure};
 use firebreak::run::replication::{MemberProblem, ReplicationHealth};
 
-use crate::run::state_machine::world::{ToolBehavior, World, seconds};
+use crate::run::state_machine::simulation::{Simulation, ToolBehavior, seconds};
 
 /// An event that occurs a given time after the run enters a phase.
 #[derive(Debug, Clone)]
@@ -39,53 +39,53 @@ const STALL_DURATION: Duration = Duration::from_secs(40);
 const MAX_STEPS: usize = 1_200;
 
 /// Advances the run until it closes or reaches `MAX_STEPS`. Returns the number of steps.
-pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize {
+pub(crate) fn drive(simulation: &mut Simulation, events: &[Event], crash: Crash) -> usize {
     let mut pending: Vec<Event> = events.to_vec();
     let mut delayed: Vec<(jiff::Timestamp, RunEffect)> = Vec::new();
-    let mut entered = world.now;
-    let mut phase = world.run.status.phase;
+    let mut entered = simulation.now;
+    let mut phase = simulation.run.status.phase;
     for step in 0..MAX_STEPS {
-        if world.run.status.phase != phase {
-            (phase, entered) = (world.run.status.phase, world.now);
+        if simulation.run.status.phase != phase {
+            (phase, entered) = (simulation.run.status.phase, simulation.now);
         }
-        let due = |it: &Event| it.phase == phase && world.now >= entered + it.after;
+        let due = |it: &Event| it.phase == phase && simulation.now >= entered + it.after;
         let (now, later): (Vec<Event>, Vec<Event>) = pending.into_iter().partition(due);
         pending = later;
         for event in now {
-            apply_event(world, &event.action);
+            apply_event(simulation, &event.action);
         }
         let (due_effects, not_due): (Vec<_>, Vec<_>) =
-            delayed.into_iter().partition(|it| it.0 <= world.now);
+            delayed.into_iter().partition(|it| it.0 <= simulation.now);
         delayed = not_due;
         for (_, effect) in due_effects {
-            world.execute(&effect);
+            simulation.execute(&effect);
         }
-        let version = world.version;
-        let now = world.clock();
-        let next = advance(&world.run, &world.observe(), now);
+        let version = simulation.version;
+        let now = simulation.clock();
+        let next = advance(&simulation.run, &simulation.observe(), now);
         let Some(wake) = next.wake else {
             return step;
         };
-        if !world.store(&next.status, version) {
+        if !simulation.store(&next.status, version) {
             continue;
         }
         let effects: &[RunEffect] = match crash {
             Crash::Before(at) if at == step => &[],
             Crash::After(at, count) if at == step => &next.effects[..count.min(next.effects.len())],
             Crash::Stale(at) if at == step => {
-                let when = world.now + STALL_DURATION;
+                let when = simulation.now + STALL_DURATION;
                 delayed.extend(next.effects.iter().map(|it| (when, it.clone())));
                 &[]
             }
             Crash::Never | Crash::Before(_) | Crash::After(..) | Crash::Stale(_) => &next.effects,
         };
         for effect in effects {
-            world.execute(effect);
+            simulation.execute(effect);
         }
         let wait = Duration::try_from(wake.duration_since(now)).unwrap_or_default();
         // A reconcile is never immediate, and failover after a crash takes extra time.
         let taken_over = matches!(crash, Crash::Before(at) | Crash::After(at, _) | Crash::Stale(at) if at == step);
-        world.advance_time(
+        simulation.advance_time(
             wait.max(seconds(1)) + if taken_over { seconds(9) } else { Duration::ZERO },
         );
     }
@@ -93,17 +93,17 @@ pub(crate) fn drive(world: &mut World, events: &[Event], crash: Crash) -> usize 
 }
 
 /// Applies an event, written as in `scenarios.md`.
-pub(crate) fn apply_event(world: &mut World, action: &str) {
+pub(crate) fn apply_event(simulation: &mut Simulation, action: &str) {
     let tokens: Vec<&str> = action.split_whitespace().collect();
-    let recognized = apply_database_event(world, &tokens)
-        || apply_replication_event(world, &tokens)
-        || apply_run_event(world, &tokens)
-        || apply_dependency_event(world, &tokens);
+    let recognized = apply_database_event(simulation, &tokens)
+        || apply_replication_event(simulation, &tokens)
+        || apply_run_event(simulation, &tokens)
+        || apply_dependency_event(simulation, &tokens);
     assert!(recognized, "unknown event {action:?}");
 }
 
 /// Applies an event that shows only through SQL. Returns whether it was recognized.
-fn apply_replication_event(world: &mut World, tokens: &[&str]) -> bool {
+fn apply_replication_event(simulation: &mut Simulation, tokens: &[&str]) -> bool {
     let problem = |name: &str, detail: &str| {
         let member = name.to_owned();
         let detail = detail.to_owned();
@@ -116,40 +116,44 @@ fn apply_replication_event(world: &mut World, tokens: &[&str]) -> bool {
         [name, "stops", "responding"] => health.unsettled = problem(name, "it no longer responds"),
         _ => return false,
     }
-    world.replication = Some(health);
+    simulation.replication = Some(health);
     true
 }
 
 /// Applies an event that affects the database. Returns whether it was recognized.
-fn apply_database_event(world: &mut World, tokens: &[&str]) -> bool {
+fn apply_database_event(simulation: &mut Simulation, tokens: &[&str]) -> bool {
     match tokens {
-        ["operator", "busy"] => world.busy = true,
-        ["operator", "idle"] => world.busy = false,
-        ["database", "unhealthy"] => world.unhealthy = true,
-        ["replicas", "lag"] => world.lag = Some(seconds(60)),
-        ["another", "node", "fails"] => world.other_node_failing = true,
-        ["another", "node", "recovers"] => world.other_node_failing = false,
-        ["rows", "lost"] => world.rows_lost = true,
-        ["rows", "found"] => world.rows_lost = false,
-        ["change", "reverted", "externally"] => world.revert_change(),
-        ["spec", "changed"] => world.generation += 1,
-        ["backup", "fails"] => world.backup_fails = true,
-        ["backup", "from", "yesterday"] => world.backup = Some(world.now - seconds(100_000)),
-        ["backup", "from", "today"] => world.backup = Some(world.now - seconds(10_000)),
-        ["backup", "from", "tomorrow"] => world.backup = Some(world.now + seconds(100_000)),
-        ["primary", "unknown"] => world.primary_unknown = true,
-        ["primary", "known"] => world.primary_unknown = false,
-        ["members", "recover", "in", time] => world.recovery_time = parse_seconds(time),
-        [name, "dies"] => world.replace(member_index(name)),
-        [name, "is", "removed"] => world.removed_member = Some(member_index(name)),
+        ["operator", "busy"] => simulation.busy = true,
+        ["operator", "idle"] => simulation.busy = false,
+        ["database", "unhealthy"] => simulation.unhealthy = true,
+        ["replicas", "lag"] => simulation.lag = Some(seconds(60)),
+        ["another", "node", "fails"] => simulation.other_node_failing = true,
+        ["another", "node", "recovers"] => simulation.other_node_failing = false,
+        ["rows", "lost"] => simulation.rows_lost = true,
+        ["rows", "found"] => simulation.rows_lost = false,
+        ["change", "reverted", "externally"] => simulation.revert_change(),
+        ["spec", "changed"] => simulation.generation += 1,
+        ["backup", "fails"] => simulation.backup_fails = true,
+        ["backup", "from", "yesterday"] => {
+            simulation.backup = Some(simulation.now - seconds(100_000))
+        }
+        ["backup", "from", "today"] => simulation.backup = Some(simulation.now - seconds(10_000)),
+        ["backup", "from", "tomorrow"] => {
+            simulation.backup = Some(simulation.now + seconds(100_000))
+        }
+        ["primary", "unknown"] => simulation.primary_unknown = true,
+        ["primary", "known"] => simulation.primary_unknown = false,
+        ["members", "recover", "in", time] => simulation.recovery_time = parse_seconds(time),
+        [name, "dies"] => simulation.replace(member_index(name)),
+        [name, "is", "removed"] => simulation.removed_member = Some(member_index(name)),
         [name, "becomes", "primary"] => {
             let primary = member_index(name);
-            for (at, member) in world.members.iter_mut().enumerate() {
+            for (at, member) in simulation.members.iter_mut().enumerate() {
                 member.primary = at == primary;
             }
         }
-        [name, "also", "primary"] => world.members[member_index(name)].primary = true,
-        [name, "demoted"] => world.members[member_index(name)].primary = false,
+        [name, "also", "primary"] => simulation.members[member_index(name)].primary = true,
+        [name, "demoted"] => simulation.members[member_index(name)].primary = false,
         _ => return false,
     }
     true
@@ -157,41 +161,41 @@ fn apply_database_event(world: &mut World, tokens: &[&str]) -> bool {
 
 /// Applies an event that affects the run, its plan or its chaos object. Returns whether it was
 /// recognized.
-fn apply_run_event(world: &mut World, tokens: &[&str]) -> bool {
+fn apply_run_event(simulation: &mut Simulation, tokens: &[&str]) -> bool {
     match tokens {
-        ["abort"] => world.run.spec.abort = true,
-        ["delete"] => world.run.deleting = true,
-        ["unapproved"] => world.run.unapproved = true,
-        ["dry", "run"] => world.run.spec.dry_run = true,
+        ["abort"] => simulation.run.spec.abort = true,
+        ["delete"] => simulation.run.deleting = true,
+        ["unapproved"] => simulation.run.unapproved = true,
+        ["dry", "run"] => simulation.run.spec.dry_run = true,
         ["experiment", "unreadable"] => {
-            world.run.unreadable = Some("spec.new: unknown field `new`".to_owned());
+            simulation.run.unreadable = Some("spec.new: unknown field `new`".to_owned());
         }
-        ["starting", "deadline", "missed"] => world.now += seconds(301),
+        ["starting", "deadline", "missed"] => simulation.now += seconds(301),
         ["backups", "at", "most", "a", "day", "old"] => {
-            world.run.plan.max_age = Some(seconds(86_400));
+            simulation.run.plan.max_age = Some(seconds(86_400));
         }
         ["status", "edited"] => {
-            world.run.status.pinned = None;
-            world.run.status.since = None;
-            world.version += 1;
+            simulation.run.status.pinned = None;
+            simulation.run.status.since = None;
+            simulation.version += 1;
         }
         ["status", "phase", "rewound"] => {
-            world.run.status.phase = RunPhase::Preflight;
-            world.version += 1;
-            world.phases.clear();
+            simulation.run.status.phase = RunPhase::Preflight;
+            simulation.version += 1;
+            simulation.phases.clear();
         }
         ["status", "phase", "advanced"] => {
-            world.run.status.phase = RunPhase::Verifying;
-            world.version += 1;
+            simulation.run.status.phase = RunPhase::Verifying;
+            simulation.version += 1;
         }
-        ["lag", "check", "required"] => world.run.plan.lag_matters = true,
-        ["object", "deleted"] => world.delete_object(),
-        ["object", "removed"] => world.remove_object(),
-        ["object", "finished"] => world.end_object(),
-        ["object", "paused"] => world.pause_object(true),
-        ["object", "resumed"] => world.pause_object(false),
-        ["object", "fence", "removed"] => world.clear_fence(),
-        ["name", "taken"] => world.take_name(),
+        ["lag", "check", "required"] => simulation.run.plan.lag_matters = true,
+        ["object", "deleted"] => simulation.delete_object(),
+        ["object", "removed"] => simulation.remove_object(),
+        ["object", "finished"] => simulation.end_object(),
+        ["object", "paused"] => simulation.pause_object(true),
+        ["object", "resumed"] => simulation.pause_object(false),
+        ["object", "fence", "removed"] => simulation.clear_fence(),
+        ["name", "taken"] => simulation.take_name(),
         _ => return false,
     }
     true
@@ -199,40 +203,40 @@ fn apply_run_event(world: &mut World, tokens: &[&str]) -> bool {
 
 /// Applies an event that affects a dependency of the run: the chaos tool, the API server, the
 /// webhook, probes or clocks. Returns whether it was recognized.
-fn apply_dependency_event(world: &mut World, tokens: &[&str]) -> bool {
+fn apply_dependency_event(simulation: &mut Simulation, tokens: &[&str]) -> bool {
     match tokens {
-        ["tool", behavior] => world.tool = parse_tool_behavior(behavior),
-        ["tool", "injects", "again"] => world.tool_restarted = true,
-        ["tool", "verdict", verdict] => world.verdict = Some(format!("verdict {verdict}")),
-        ["effect", state] => world.confirmation = Some(parse_confirmation(state)),
-        ["emergency", "stop"] => world.stopped = true,
-        ["emergency", "stop", "released"] => world.stopped = false,
-        ["blackout"] => start_blackout(world, false),
-        ["halting", "blackout"] => start_blackout(world, true),
-        ["API", "server", "unavailable"] => world.api_unreachable = true,
-        ["API", "server", "available"] => world.api_unreachable = false,
-        ["object", "unreadable"] => world.object_unreadable = true,
-        ["object", "readable"] => world.object_unreadable = false,
-        ["probe", "bad"] => world.probe = CheckOutcome::Bad,
-        ["probe", "good"] => world.probe = CheckOutcome::Good,
-        ["probe", "waiting"] => world.probe = CheckOutcome::Waiting,
-        ["probe", "unknown"] => world.probe = CheckOutcome::Unknown,
-        ["reservation", "conflict"] => world.denies_reservation = true,
-        ["guard", "denies"] => set_refusal(world, "Denied", "too many pods"),
-        ["guard", "unavailable"] => set_refusal(world, "GuardUnavailable", "no response"),
-        ["guard", "available"] => world.refusal = None,
-        ["ledgers", "unavailable"] => world.ledgers_unresponsive = true,
-        ["ledgers", "available"] => world.ledgers_unresponsive = false,
-        ["API", "writes", "rejected"] => world.rejects_writes = true,
-        ["policies", "changed"] => world.forbidden = true,
-        ["rejected", reason] => set_refusal(world, reason, "simulated"),
+        ["tool", behavior] => simulation.tool = parse_tool_behavior(behavior),
+        ["tool", "injects", "again"] => simulation.tool_restarted = true,
+        ["tool", "verdict", verdict] => simulation.verdict = Some(format!("verdict {verdict}")),
+        ["effect", state] => simulation.confirmation = Some(parse_confirmation(state)),
+        ["emergency", "stop"] => simulation.stopped = true,
+        ["emergency", "stop", "released"] => simulation.stopped = false,
+        ["blackout"] => start_blackout(simulation, false),
+        ["halting", "blackout"] => start_blackout(simulation, true),
+        ["API", "server", "unavailable"] => simulation.api_unreachable = true,
+        ["API", "server", "available"] => simulation.api_unreachable = false,
+        ["object", "unreadable"] => simulation.object_unreadable = true,
+        ["object", "readable"] => simulation.object_unreadable = false,
+        ["probe", "bad"] => simulation.probe = CheckOutcome::Bad,
+        ["probe", "good"] => simulation.probe = CheckOutcome::Good,
+        ["probe", "waiting"] => simulation.probe = CheckOutcome::Waiting,
+        ["probe", "unknown"] => simulation.probe = CheckOutcome::Unknown,
+        ["reservation", "conflict"] => simulation.denies_reservation = true,
+        ["guard", "denies"] => set_refusal(simulation, "Denied", "too many pods"),
+        ["guard", "unavailable"] => set_refusal(simulation, "GuardUnavailable", "no response"),
+        ["guard", "available"] => simulation.refusal = None,
+        ["ledgers", "unavailable"] => simulation.ledgers_unresponsive = true,
+        ["ledgers", "available"] => simulation.ledgers_unresponsive = false,
+        ["API", "writes", "rejected"] => simulation.rejects_writes = true,
+        ["policies", "changed"] => simulation.forbidden = true,
+        ["rejected", reason] => set_refusal(simulation, reason, "simulated"),
         ["check", name, result] => {
             let result = serde_json::from_value((*result).into()).unwrap();
-            world.check = ((*name).to_owned(), result);
+            simulation.check = ((*name).to_owned(), result);
         }
         ["clock", time, direction] => {
             let offset = i64::try_from(parse_seconds(time).as_secs()).unwrap();
-            world.clock_skew = if *direction == "ahead" { offset } else { -offset };
+            simulation.clock_skew = if *direction == "ahead" { offset } else { -offset };
         }
         _ => return false,
     }
@@ -265,16 +269,16 @@ fn parse_seconds(text: &str) -> Duration {
     seconds(text.trim_end_matches('s').parse().unwrap())
 }
 
-fn set_refusal(world: &mut World, reason: &str, message: &str) {
+fn set_refusal(simulation: &mut Simulation, reason: &str, message: &str) {
     let mut all = TargetingErrorReason::ALL.into_iter();
-    world.refusal = Some(TargetingError {
+    simulation.refusal = Some(TargetingError {
         reason: all.find(|it| it.name() == reason).unwrap(),
         message: message.to_owned(),
     });
 }
 
-fn start_blackout(world: &mut World, halts: bool) {
-    world.closed = Some(WindowClosure { why: "month end".to_owned(), halts });
+fn start_blackout(simulation: &mut Simulation, halts: bool) {
+    simulation.closed = Some(WindowClosure { why: "month end".to_owned(), halts });
 }
 
 fn member_index(name: &str) -> usize {

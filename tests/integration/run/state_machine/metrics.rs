@@ -13,7 +13,7 @@ use firebreak::cluster::telemetry::metrics::{
 use firebreak::run::advance;
 
 use super::drive::{Event, apply_event};
-use super::world::{Fault, World, seconds};
+use super::simulation::{Fault, Simulation, seconds};
 use crate::cluster::metrics::metric_value as number;
 use crate::support::source::source;
 
@@ -33,50 +33,54 @@ pub(crate) fn experiment_labels(experiment: &str, fault: &str) -> ExperimentLabe
 /// Advances a run until it closes or reaches `MAX_STEPS`. Returns the samples recorded along the
 /// way.
 pub(crate) fn collect_samples(
-    world: &mut World,
+    simulation: &mut Simulation,
     events: &[Event],
     labels: &ExperimentLabels,
 ) -> Vec<Sample> {
     let mut pending = events.to_vec();
     let mut all = Vec::new();
-    let mut phase = world.run.status.phase;
-    let mut entered = world.now;
+    let mut phase = simulation.run.status.phase;
+    let mut entered = simulation.now;
     for _ in 0..MAX_STEPS {
-        if world.run.status.phase != phase {
-            (phase, entered) = (world.run.status.phase, world.now);
+        if simulation.run.status.phase != phase {
+            (phase, entered) = (simulation.run.status.phase, simulation.now);
         }
         pending.retain(|it| {
-            let due = it.phase == phase && world.now >= entered + it.after;
+            let due = it.phase == phase && simulation.now >= entered + it.after;
             if due {
-                apply_event(world, &it.action);
+                apply_event(simulation, &it.action);
             }
             !due
         });
-        let now = world.clock();
-        let step = advance(&world.run, &world.observe(), now);
+        let now = simulation.clock();
+        let step = advance(&simulation.run, &simulation.observe(), now);
         let Some(wake) = step.wake else {
             break;
         };
         let change = RunStatusChange {
             whose: labels,
-            made: world.run.created,
-            before: &world.run.status,
+            made: simulation.run.created,
+            before: &simulation.run.status,
             after: &step.status,
         };
         all.extend(change_samples(&change));
-        assert!(world.store(&step.status, world.version));
-        step.effects.iter().for_each(|it| world.execute(it));
+        assert!(simulation.store(&step.status, simulation.version));
+        step.effects.iter().for_each(|it| simulation.execute(it));
         let wait = Duration::try_from(wake.duration_since(now));
-        world.advance_time(seconds(1).max(wait.unwrap_or_default()));
+        simulation.advance_time(seconds(1).max(wait.unwrap_or_default()));
     }
     all
 }
 
 fn exposition_after_run(events: &[Event], fault: Fault) -> String {
-    let mut world = World::new(fault, PreRunBackup::Always);
+    let mut simulation = Simulation::new(fault, PreRunBackup::Always);
     let metrics = Metrics::default();
-    metrics.record(&collect_samples(&mut world, events, &experiment_labels("drill", "PodKill")));
-    assert_eq!(world.run.status.phase, RunPhase::Closed);
+    metrics.record(&collect_samples(
+        &mut simulation,
+        events,
+        &experiment_labels("drill", "PodKill"),
+    ));
+    assert_eq!(simulation.run.status.phase, RunPhase::Closed);
     metrics.encode()
 }
 
@@ -136,10 +140,10 @@ fn abort_is_counted_with_reason_and_latency() {
 #[test]
 fn primary_change_is_counted_with_its_duration() {
     let took = |events: &[Event]| {
-        let mut world = World::new(Fault::Failure, PreRunBackup::Never);
-        collect_samples(&mut world, events, &experiment_labels("drill", "PodFailure"));
-        assert_eq!(world.run.status.phase, RunPhase::Closed);
-        world.run.status.worst.and_then(|it| it.role_change_seconds)
+        let mut simulation = Simulation::new(Fault::Failure, PreRunBackup::Never);
+        collect_samples(&mut simulation, events, &experiment_labels("drill", "PodFailure"));
+        assert_eq!(simulation.run.status.phase, RunPhase::Closed);
+        simulation.run.status.worst.and_then(|it| it.role_change_seconds)
     };
     assert_eq!(took(&[]), None);
     let failover = Event {
@@ -184,7 +188,7 @@ fn every_counted_series_is_initialized_to_zero() {
 fn scenario_samples(labels: &ExperimentLabels) -> Vec<Sample> {
     let mut counted = Vec::new();
     super::for_each_scenario(|_, mut it, _| {
-        counted.extend(collect_samples(&mut it.world, &it.events, labels));
+        counted.extend(collect_samples(&mut it.simulation, &it.events, labels));
     });
     counted
 }
@@ -214,7 +218,7 @@ fn every_outcome_and_reason_has_a_scenario() {
     // So do the results of clients, which the public state machine does not receive.
     let clients = source("src/run/advance/clients.rs").text.replace(char::is_whitespace, "");
     missing.retain(|end| !clients.contains(&format!("{},\"{}", end[0], end[1])));
-    // The simulated world has no Jobs, so their scenarios run on the real node.
+    // The simulation has no Jobs, so their scenarios run on the real node.
     let jobs = source("tests/conformance/drills/test_killed_job.py").text;
     missing.retain(|end| !jobs.contains(&format!("\"{} ({})\"", end[0], end[1])));
     assert!(missing.is_empty(), "no scenario ends with {missing:?}");

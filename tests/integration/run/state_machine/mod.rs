@@ -9,7 +9,7 @@ pub(crate) mod metrics;
 pub(crate) mod drive;
 mod disruptions;
 mod random;
-pub(crate) mod world;
+pub(crate) mod simulation;
 
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -19,13 +19,13 @@ use firebreak::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPha
 use firebreak::run::advance;
 
 use drive::{Crash, Event, apply_event, drive};
-use world::{Fault, World, seconds};
+use simulation::{Fault, Simulation, seconds};
 
-use crate::quick::guard::judge::spec::{Section, sections};
+use crate::support::spec::{Section, sections};
 
 /// A parsed scenario.
 struct Scenario {
-    world: World,
+    simulation: Simulation,
     events: Vec<Event>,
 }
 
@@ -56,18 +56,18 @@ fn parse_scenario(text: &str) -> Scenario {
             other => panic!("unknown scenario key {other:?}"),
         }
     }
-    let mut world = World::new(fault, backup);
+    let mut simulation = Simulation::new(fault, backup);
     for action in first {
-        apply_event(&mut world, &action);
+        apply_event(&mut simulation, &action);
     }
     let event = |(phase, after, action)| Event { phase, after: seconds(after), action };
-    Scenario { world, events: events.into_iter().map(event).collect() }
+    Scenario { simulation, events: events.into_iter().map(event).collect() }
 }
 
 /// Renders the timeline and outcome of the run.
-fn render_status(world: &World) -> String {
-    let status = &world.run.status;
-    let started = world.run.created;
+fn render_status(simulation: &Simulation) -> String {
+    let status = &simulation.run.status;
+    let started = simulation.run.created;
     let mut text = String::new();
     for it in &status.timeline {
         let after = it.at.0.duration_since(started).as_secs();
@@ -82,8 +82,8 @@ fn render_status(world: &World) -> String {
     if let Some(score) = status.score {
         writeln!(text, "score {score}").unwrap();
     }
-    if !world.notifications.is_empty() {
-        writeln!(text, "notifications: {}", world.notifications.join(", ")).unwrap();
+    if !simulation.notifications.is_empty() {
+        writeln!(text, "notifications: {}", simulation.notifications.join(", ")).unwrap();
     }
     text
 }
@@ -111,9 +111,9 @@ fn every_scenario_matches_its_expected_timeline() {
     let mut rewritten = Vec::new();
     let mut mismatches = Vec::new();
     let count = for_each_scenario(|section, mut it, expected| {
-        drive(&mut it.world, &it.events, Crash::Never);
-        let found = render_status(&it.world);
-        assert_invariants(&it.world, &section.name);
+        drive(&mut it.simulation, &it.events, Crash::Never);
+        let found = render_status(&it.simulation);
+        assert_invariants(&it.simulation, &section.name);
         if found != expected {
             mismatches.push(format!("{}\n{found}", section.name));
         }
@@ -133,11 +133,11 @@ fn every_scenario_matches_its_expected_timeline() {
 
 #[test]
 fn abort_reason_is_escaped_and_truncated_in_status() {
-    let mut world = World::new(Fault::Failure, PreRunBackup::Never);
-    world.run.spec.abort = true;
+    let mut simulation = Simulation::new(Fault::Failure, PreRunBackup::Never);
+    simulation.run.spec.abort = true;
     let mut message_for = |reason: &str| {
-        world.run.stop_reason = Some(reason.to_owned());
-        let step = advance(&world.run, &world.observe(), world.now);
+        simulation.run.stop_reason = Some(reason.to_owned());
+        let step = advance(&simulation.run, &simulation.observe(), simulation.now);
         step.status.message.unwrap()
     };
     assert_eq!(message_for(" "), "aborted by a user");
@@ -146,41 +146,41 @@ fn abort_reason_is_escaped_and_truncated_in_status() {
 }
 
 /// Asserts the invariants that hold for every run.
-fn assert_invariants(world: &World, name: &str) {
-    let status = &world.run.status;
-    assert!(world.injected <= 1, "{name}: injected {} times", world.injected);
-    let forward = world.phases.is_sorted();
-    assert!(forward, "{name}: {:?}", world.phases);
+fn assert_invariants(simulation: &Simulation, name: &str) {
+    let status = &simulation.run.status;
+    assert!(simulation.injected <= 1, "{name}: injected {} times", simulation.injected);
+    let forward = simulation.phases.is_sorted();
+    assert!(forward, "{name}: {:?}", simulation.phases);
     if status.phase == RunPhase::Closed {
-        assert_closed_cleanly(world, status, name);
+        assert_closed_cleanly(simulation, status, name);
     } else {
         // Once the fault is gone, the reservation may be released before cleanup has finished.
-        let cleared = status.phase == RunPhase::Closing && !world.is_live();
+        let cleared = status.phase == RunPhase::Closing && !simulation.is_live();
         assert!(
-            world.injected == 0 || world.reserved || cleared,
+            simulation.injected == 0 || simulation.reserved || cleared,
             "{name}: run is open but holds no reservation"
         );
     }
 }
 
 /// Asserts that a closed run left nothing behind, and that its status is accurate.
-fn assert_closed_cleanly(world: &World, status: &ExperimentRunStatus, name: &str) {
-    assert!(!world.is_live(), "{name}: closed, but the fault is still active");
-    assert!(!world.has_object(), "{name}: closed, but the chaos object still exists");
-    assert!(!world.reserved, "{name}: closed, but the reservation is still held");
-    assert!(!world.run.held, "{name}: closed, but the finalizer is still set");
+fn assert_closed_cleanly(simulation: &Simulation, status: &ExperimentRunStatus, name: &str) {
+    assert!(!simulation.is_live(), "{name}: closed, but the fault is still active");
+    assert!(!simulation.has_object(), "{name}: closed, but the chaos object still exists");
+    assert!(!simulation.reserved, "{name}: closed, but the reservation is still held");
+    assert!(!simulation.run.held, "{name}: closed, but the finalizer is still set");
     let outcome = status.outcome.unwrap();
     let expects_no_injection = [RunOutcome::Skipped, RunOutcome::Error].contains(&outcome);
     let tampered = status.reason.as_deref() == Some("StatusTampered");
     assert!(
-        world.injected == 0 || !expects_no_injection || tampered,
+        simulation.injected == 0 || !expects_no_injection || tampered,
         "{name}: {outcome:?}, but the fault was injected"
     );
     assert!(
-        world.injected == 1 || outcome != RunOutcome::Passed,
+        simulation.injected == 1 || outcome != RunOutcome::Passed,
         "{name}: passed, but nothing was injected"
     );
-    let lasts = world.run.plan.lasts.filter(|_| !world.run.plan.ends_itself);
+    let lasts = simulation.run.plan.lasts.filter(|_| !simulation.run.plan.ends_itself);
     if let (RunOutcome::Passed, Some(lasts)) = (outcome, lasts) {
         let started = status.injected_at.unwrap();
         let ended = status.revert.as_ref().unwrap();
@@ -193,7 +193,7 @@ fn assert_closed_cleanly(world: &World, status: &ExperimentRunStatus, name: &str
     let stuck = revert.filter(|it| it.stuck_since.is_some());
     let reasons = early.map(|it| it.reason.as_str());
     for reason in reasons.chain(stuck.map(|_| "CleanupStuck")) {
-        let emitted = world.notifications.iter().any(|it| it == reason);
+        let emitted = simulation.notifications.iter().any(|it| it == reason);
         assert!(emitted, "{name}: no Event was emitted for {reason}");
     }
 }
@@ -212,12 +212,12 @@ fn tampered_status_reverts_fault_and_closes_run_in_any_phase() {
     for (fault, phase) in
         Fault::ALL.into_iter().flat_map(|fault| phases.map(|phase| (fault, phase)))
     {
-        let mut world = World::new(fault, PreRunBackup::Never);
+        let mut simulation = Simulation::new(fault, PreRunBackup::Never);
         let edited = Event { phase, after: seconds(0), action: "status edited".to_owned() };
-        drive(&mut world, &[edited], Crash::Never);
-        let name = format!("{fault:?} {phase:?}: {}", render_status(&world));
-        assert_invariants(&world, &name);
-        let status = &world.run.status;
+        drive(&mut simulation, &[edited], Crash::Never);
+        let name = format!("{fault:?} {phase:?}: {}", render_status(&simulation));
+        assert_invariants(&simulation, &name);
+        let status = &simulation.run.status;
         let ended = (status.phase, status.outcome, status.reason.as_deref());
         let tampered = Some("StatusTampered");
         assert_eq!(ended, (RunPhase::Closed, Some(RunOutcome::Error), tampered), "{name}");
@@ -227,16 +227,16 @@ fn tampered_status_reverts_fault_and_closes_run_in_any_phase() {
 #[test]
 fn fault_is_reverted_when_status_is_edited_to_skip_revert() {
     for fault in Fault::ALL {
-        let mut world = World::new(fault, PreRunBackup::Never);
+        let mut simulation = Simulation::new(fault, PreRunBackup::Never);
         let edited = Event {
             phase: RunPhase::Active,
             after: seconds(0),
             action: "status phase advanced".to_owned(),
         };
-        drive(&mut world, &[edited], Crash::Never);
-        let name = format!("{fault:?}: {}", render_status(&world));
-        assert_invariants(&world, &name);
-        let status = &world.run.status;
+        drive(&mut simulation, &[edited], Crash::Never);
+        let name = format!("{fault:?}: {}", render_status(&simulation));
+        assert_invariants(&simulation, &name);
+        let status = &simulation.run.status;
         let ended = (status.phase, status.reason.as_deref());
         assert_eq!(ended, (RunPhase::Closed, Some("StatusTampered")), "{name}");
     }
@@ -246,19 +246,19 @@ fn fault_is_reverted_when_status_is_edited_to_skip_revert() {
 fn crash_at_any_step_keeps_outcome_and_never_injects_twice() {
     let mut tried = 0;
     for_each_scenario(|section, it, _| {
-        let mut baseline = it.world.clone();
+        let mut baseline = it.simulation.clone();
         let steps = drive(&mut baseline, &it.events, Crash::Never);
         for at in 0..steps.min(200) {
             for crash in [Crash::Before(at), Crash::After(at, 1), Crash::Stale(at)] {
-                let mut world = it.world.clone();
-                drive(&mut world, &it.events, crash);
+                let mut simulation = it.simulation.clone();
+                drive(&mut simulation, &it.events, crash);
                 let name = format!("{} {crash:?}", section.name);
-                assert_invariants(&world, &name);
+                assert_invariants(&simulation, &name);
                 assert_eq!(
-                    (world.run.status.phase, world.run.status.outcome),
+                    (simulation.run.status.phase, simulation.run.status.outcome),
                     (baseline.run.status.phase, baseline.run.status.outcome),
                     "{name}: {}",
-                    render_status(&world)
+                    render_status(&simulation)
                 );
                 tried += 1;
             }

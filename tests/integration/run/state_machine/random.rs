@@ -4,7 +4,7 @@ use firebreak::api::experiment::sanctioned::PreRunBackup;
 use firebreak::api::experiment::status::RunPhase;
 
 use super::drive::{Crash, Event, apply_event, drive};
-use super::world::{Fault, ToolBehavior, World, seconds};
+use super::simulation::{Fault, Simulation, ToolBehavior, seconds};
 use super::{assert_invariants, render_status};
 
 const PHASES: [RunPhase; 9] = [
@@ -82,8 +82,8 @@ fn random_events_never_inject_twice_or_leave_leftovers() {
     for case in 0..cases {
         let backup = random.choice([PreRunBackup::Never, PreRunBackup::Always]);
         let fault = random.choice(Fault::ALL).unwrap();
-        let mut world = World::new(fault, backup.unwrap());
-        world.tool = random.choice(ToolBehavior::ALL).unwrap();
+        let mut simulation = Simulation::new(fault, backup.unwrap());
+        simulation.tool = random.choice(ToolBehavior::ALL).unwrap();
         let count = random.usize(0..6);
         let events: Vec<Event> = (0..count)
             .map(|_| Event {
@@ -98,8 +98,8 @@ fn random_events_never_inject_twice_or_leave_leftovers() {
             random.choice([Crash::Never, Crash::Before(at), Crash::After(at, 1), Crash::Stale(at)]);
         let crash = crash.unwrap();
         let name = format!("seed {seed}, case {case}: {fault:?} {crash:?} {events:?}");
-        drive(&mut world, &events, crash);
-        assert_invariants(&world, &name);
+        drive(&mut simulation, &events, crash);
+        assert_invariants(&simulation, &name);
         // Once all failures are cleared, every run must close.
         for action in [
             "tool healthy",
@@ -110,14 +110,14 @@ fn random_events_never_inject_twice_or_leave_leftovers() {
             "pg-2 demoted",
             "ledgers available",
         ] {
-            apply_event(&mut world, action);
+            apply_event(&mut simulation, action);
         }
-        world.denies_reservation = false;
-        drive(&mut world, &[], Crash::Never);
-        assert_invariants(&world, &name);
-        let end = (world.run.status.phase, world.run.held);
-        assert_eq!(end, (RunPhase::Closed, false), "{name}\n{}", render_status(&world));
-        let outcome = format!("{:?}", world.run.status.outcome);
+        simulation.denies_reservation = false;
+        drive(&mut simulation, &[], Crash::Never);
+        assert_invariants(&simulation, &name);
+        let end = (simulation.run.status.phase, simulation.run.held);
+        assert_eq!(end, (RunPhase::Closed, false), "{name}\n{}", render_status(&simulation));
+        let outcome = format!("{:?}", simulation.run.status.outcome);
         *outcomes.entry(outcome).or_default() += 1;
     }
     println!("{outcomes:?}");

@@ -14,12 +14,15 @@ use firebreak::cluster::k8s::Clock;
 use firebreak::cluster::k8s::ledger_store::KubeLedgerStore;
 use firebreak::cluster::telemetry::metrics::metrics;
 use firebreak::server::controller::ledger::run;
+use http::Method;
 use jiff::SignedDuration;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep, timeout};
 
 use crate::cluster::metrics::metric_value;
-use crate::support::fake_cluster::{FakeCluster, GROUP, POD, RUN, clock, lead};
+use crate::support::fake_api::{Action, Reply, path_of};
+use crate::support::objects::blast_radius_policy;
+use crate::support::run_cluster::{GROUP, POD, RUN, RunCluster, clock, lead, lead_during};
 
 fn native() -> Value {
     json!({"hypothesis": "the workload recovers", "workload": {"kind": "StatefulSet", "name": "ledger"},
@@ -41,7 +44,7 @@ const TIMEOUT: Duration = Duration::from_mins(10);
 
 #[tokio::test(start_paused = true)]
 async fn pod_is_deleted_once_and_recovery_is_measured() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -68,7 +71,7 @@ async fn pod_removal_uses_pinned_uid_and_grace_period() {
     for how in ["Delete", "Evict"] {
         let mut spec = native();
         spec["native"]["podDelete"] = json!({"how": how, "grace": "5s"});
-        let cluster = FakeCluster::new(&spec);
+        let cluster = RunCluster::new(&spec);
         let clock = clock();
         cluster.create_run(&json!({"experiment": "drill"}));
         let scheduler = cluster.scheduler(&clock);
@@ -76,33 +79,26 @@ async fn pod_removal_uses_pinned_uid_and_grace_period() {
         let run = cluster.get(RUN).unwrap();
         let status = &run["status"];
         assert_eq!(status["outcome"], "Passed", "{how}: {status}");
-        let removals = cluster.store().delete_options.clone();
+        let removals = cluster.pod_deletions();
         assert_eq!(removals.len(), 1, "{how}: {removals:?}");
-        assert_eq!(removals[0]["gracePeriodSeconds"], 5, "{how}");
+        assert_eq!(removals[0].body["gracePeriodSeconds"], 5, "{how}");
         let chosen = &status["pinned"][0]["uid"];
-        assert_eq!(removals[0]["preconditions"]["uid"], *chosen, "{how}");
+        assert_eq!(removals[0].body["preconditions"]["uid"], *chosen, "{how}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn foreign_leftover_is_reported_but_not_deleted() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     let leftover = "/apis/networking.k8s.io/v1/namespaces/db/networkpolicies/theirs";
-    cluster.store().put(
-        leftover,
-        json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+    cluster.create(json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
             "metadata": {"name": "theirs", "namespace": "db", "labels": {"chaos-experiment": "a"},
                 "creationTimestamp": "2026-10-01T08:00:00Z"},
-            "spec": {"podSelector": {}}}),
-    );
+            "spec": {"podSelector": {}}}));
     cluster.create_run(&json!({"experiment": "drill", "dryRun": true}));
     let scheduler = cluster.scheduler(&clock);
-    let is_reported = || {
-        let store = cluster.store();
-        let mut all = store.objects.values();
-        all.any(|it| it["reason"] == "ChaosLeftBehind")
-    };
+    let is_reported = || !cluster.select(|event| event["reason"] == "ChaosLeftBehind").is_empty();
     lead(&scheduler, TIMEOUT, is_reported).await;
     assert!(is_reported());
     assert!(cluster.get(leftover).is_some());
@@ -110,7 +106,7 @@ async fn foreign_leftover_is_reported_but_not_deleted() {
 
 #[tokio::test(start_paused = true)]
 async fn concurrent_leaders_delete_only_one_pod() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let one = cluster.scheduler(&clock);
@@ -127,14 +123,12 @@ async fn concurrent_leaders_delete_only_one_pod() {
 #[tokio::test(start_paused = true)]
 async fn failover_after_any_write_deletes_at_most_one_pod() {
     for writes in 1..25 {
-        let cluster = FakeCluster::new(&native());
+        let cluster = RunCluster::new(&native());
         let clock = clock();
         cluster.create_run(&json!({"experiment": "drill"}));
         let first = cluster.scheduler(&clock);
-        lead(&first, TIMEOUT, || {
-            cluster.store().writes.len() >= writes || cluster.phase() == "Closed"
-        })
-        .await;
+        lead(&first, TIMEOUT, || cluster.writes().len() >= writes || cluster.phase() == "Closed")
+            .await;
         drop(first);
         sleep(Duration::from_secs(16)).await;
         let next = cluster.scheduler(&clock);
@@ -146,7 +140,7 @@ async fn failover_after_any_write_deletes_at_most_one_pod() {
 
 #[tokio::test(start_paused = true)]
 async fn run_is_skipped_during_emergency_stop() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     cluster.create_stop();
@@ -163,7 +157,7 @@ async fn frozen_spec_that_differs_from_experiment_is_invalid() {
     let mut other = native();
     other["native"]["podDelete"] = json!({"count": 2});
     for (frozen, reason, deleted) in [(other, "Invalid", 0), (native(), "Recovered", 1)] {
-        let cluster = FakeCluster::new(&native());
+        let cluster = RunCluster::new(&native());
         let clock = clock();
         cluster.create_run(&json!({"experiment": "drill", "frozen": frozen}));
         let scheduler = cluster.scheduler(&clock);
@@ -176,7 +170,7 @@ async fn frozen_spec_that_differs_from_experiment_is_invalid() {
 
 #[tokio::test(start_paused = true)]
 async fn run_restored_from_backup_is_not_executed_again() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -188,7 +182,7 @@ async fn run_restored_from_backup_is_not_executed_again() {
     restored.as_object_mut().unwrap().remove("status");
     restored["metadata"]["uid"] = Value::Null;
     restored["metadata"]["creationTimestamp"] = json!(clock());
-    cluster.store().put(RUN, restored);
+    cluster.create(restored);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["reason"], "TooLate", "{}", run["status"]);
@@ -200,16 +194,16 @@ async fn run_with_many_targets_advances_despite_slow_responses() {
     let mut spec = native();
     spec["native"]["podDelete"] = json!({"count": 7});
     spec["safety"] = json!({"minHealthy": 0});
-    let cluster = FakeCluster::new(&spec);
+    let cluster = RunCluster::new(&spec);
     let clock = clock();
     let set = "/apis/apps/v1/namespaces/db/statefulsets/ledger";
     let mut workload = cluster.get(set).unwrap();
     workload["spec"]["replicas"] = json!(8);
-    cluster.store().put(set, workload);
+    cluster.put(workload);
     for index in 3..8 {
-        cluster.store().pod(&format!("{POD}{index}"), true);
+        cluster.add_pod(&format!("{POD}{index}"));
     }
-    cluster.store().slow_path = Some("/pods/");
+    cluster.slow_down("/pods/");
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Injecting").await;
@@ -219,7 +213,7 @@ async fn run_with_many_targets_advances_despite_slow_responses() {
 
 #[tokio::test(start_paused = true)]
 async fn dry_run_selects_targets_but_deletes_nothing() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill", "dryRun": true}));
     let scheduler = cluster.scheduler(&clock);
@@ -233,7 +227,7 @@ async fn dry_run_selects_targets_but_deletes_nothing() {
 #[tokio::test(start_paused = true)]
 async fn follower_reverts_deleted_run_and_nothing_is_left() {
     let chaos = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -244,12 +238,7 @@ async fn follower_reverts_deleted_run_and_nothing_is_left() {
     .await;
     assert!(cluster.get(chaos).is_some());
     assert_eq!(cluster.phase(), "Injecting");
-    {
-        let mut store = cluster.store();
-        let mut run = store.objects[RUN].clone();
-        run["metadata"]["deletionTimestamp"] = json!("2026-10-01T10:00:00Z");
-        store.put(RUN, run);
-    }
+    cluster.patch(RUN, &json!({"metadata": {"deletionTimestamp": "2026-10-01T10:00:00Z"}}));
     // There is no leader, but a follower still reverts the fault.
     let follower = cluster.scheduler(&clock);
     let _ = timeout(Duration::from_mins(2), follower.run_monitor()).await;
@@ -263,16 +252,13 @@ async fn follower_reverts_deleted_run_and_nothing_is_left() {
 async fn tick_creates_one_run_and_orphans_are_deleted() {
     let mut spec = native();
     spec["schedules"] = json!([{"schedule": "5 10 * * *"}]);
-    let cluster = FakeCluster::new(&spec);
+    let cluster = RunCluster::new(&spec);
     let clock = clock();
     let orphan = "/apis/networking.k8s.io/v1/namespaces/db/networkpolicies/gone";
-    cluster.store().put(
-        orphan,
-        json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
+    cluster.create(json!({"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy",
             "metadata": {"name": "gone", "namespace": "db", "labels": {
                 "firebreak.dev/run": "gone", "firebreak.dev/run-uid": "missing"}},
-            "spec": {"podSelector": {}}}),
-    );
+            "spec": {"podSelector": {}}}));
     let scheduler = cluster.scheduler(&clock);
     let experiment = format!("{GROUP}/namespaces/db/sanctionedexperiments/drill");
     let has_passed = || {
@@ -284,16 +270,13 @@ async fn tick_creates_one_run_and_orphans_are_deleted() {
     assert_eq!(status["lastOutcome"], "Passed", "{status}");
     assert_eq!(status["lastHandledTick"], "2026-10-01T10:05:00Z");
     assert_eq!(status["conditions"][0]["status"], "True");
-    let prefix = format!("{GROUP}/namespaces/db/experimentruns/");
-    let store = cluster.store();
-    let runs = store.objects.keys().filter(|it| it.starts_with(&prefix));
-    assert_eq!(runs.count(), 1);
-    assert!(!store.objects.contains_key(orphan));
+    assert_eq!(cluster.list(&format!("{GROUP}/namespaces/db/experimentruns")).len(), 1);
+    assert_eq!(cluster.get(orphan), None);
 }
 
 #[tokio::test(start_paused = true)]
 async fn policy_change_reverts_fault_only_if_it_denies_it() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     cluster.set_max_duration("5m");
     cluster.create_run(&json!({"experiment": "drill"}));
@@ -314,7 +297,7 @@ async fn policy_change_reverts_fault_only_if_it_denies_it() {
 
 #[tokio::test(start_paused = true)]
 async fn unreadable_experiment_reverts_fault_and_reports_error() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -323,7 +306,7 @@ async fn unreadable_experiment_reverts_fault_and_reports_error() {
     // Simulate a run that was started by a newer version.
     let mut run = cluster.get(RUN).unwrap();
     run["spec"]["frozen"]["new"] = json!(true);
-    cluster.store().put(RUN, run);
+    cluster.put(run);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let status = &cluster.get(RUN).unwrap()["status"];
     assert_eq!(status["reason"], "ExperimentUnreadable", "{status:#}");
@@ -337,33 +320,51 @@ const BACKUP: &str = "/apis/batch/v1/namespaces/db/jobs/drill-now";
 
 /// Creates a cluster in which the StatefulSet is a database that a CronJob backs up. The experiment
 /// accepts backups up to an hour old.
-fn with_backup_cron_job() -> FakeCluster {
+fn with_backup_cron_job() -> RunCluster {
     let mut spec = native();
     let workload = spec.as_object_mut().unwrap().remove("workload");
     spec["database"] = workload.unwrap();
     spec["backup"] = json!({"before": "IfStale", "maxAge": "1h"});
     spec["startingDeadline"] = json!("1h");
-    let cluster = FakeCluster::new(&spec);
+    let cluster = RunCluster::new(&spec);
     let set = "/apis/apps/v1/namespaces/db/statefulsets/ledger";
     let mut database = cluster.get(set).unwrap();
     database["metadata"]["annotations"] = json!({"firebreak.dev/database": "postgresql"});
-    cluster.store().put(set, database);
+    cluster.put(database);
     let job = json!({"spec": {"backoffLimit": 1, "template": {"spec": {"restartPolicy": "Never",
         "containers": [{"name": "dump", "image": "dump"}]}}}});
     let cron_job = json!({"apiVersion": "batch/v1", "kind": "CronJob",
         "metadata": {"name": "ledger-dump", "namespace": "db",
             "annotations": {"firebreak.dev/backs-up": "db/ledger"}},
         "spec": {"schedule": "0 2 * * *", "jobTemplate": job}});
-    cluster.store().put(CRON_JOB, cron_job);
+    cluster.create(cron_job);
     cluster
 }
 
-impl FakeCluster {
+impl RunCluster {
     /// Sets the status of an object, as its controller would.
     fn set_status(&self, path: &str, status: Value) {
-        let mut object = self.get(path).unwrap();
-        object["status"] = status;
-        self.store().put(path, object);
+        self.edit(path, |object| object["status"] = status);
+    }
+
+    /// Delays the requests whose paths contain a string by three seconds.
+    fn slow_down(&self, part: &'static str) {
+        self.on(
+            move |request| request.path().contains(part),
+            Action::Delay(Duration::from_secs(3)),
+        );
+    }
+
+    /// Stores each status write that changes the run's phase, but never responds to it.
+    fn lose_responses_to_phase_changes(&self) {
+        self.hook(|api, request| {
+            let is_status_write = request.path().strip_suffix("/status") == Some(RUN);
+            if is_status_write && api.status(RUN)["phase"] != request.body["status"]["phase"] {
+                Action::LoseResponse
+            } else {
+                Action::Pass
+            }
+        });
     }
 }
 
@@ -438,15 +439,15 @@ async fn failed_backup_skips_run() {
 
 #[tokio::test(start_paused = true)]
 async fn fault_covered_by_exemption_survives_policy_change() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     let exemption = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
         "metadata": {"name": "longer"},
         "spec": {"reason": "a drill", "approvedBy": "dba-lead", "policies": ["p"],
             "permits": ["DurationExceeded"], "objects": {"names": ["drill-now"]},
             "from": "2026-10-01T09:00:00Z", "until": "2026-10-01T10:01:30Z"}});
-    let path = format!("{GROUP}/exemptions/longer");
-    cluster.store().put(&path, exemption);
+
+    cluster.create(exemption);
     cluster.set_max_duration("30s");
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -464,7 +465,7 @@ async fn permanently_rejected_backup_skips_run_without_waiting() {
     for code in [403, 422] {
         let cluster = with_backup_cron_job();
         let clock = clock();
-        cluster.store().rejected_writes = Some(("/jobs", code));
+        cluster.reject_writes("/jobs", code);
         cluster.create_run(&json!({"experiment": "drill"}));
         let scheduler = cluster.scheduler(&clock);
         let soon = Duration::from_mins(2);
@@ -482,16 +483,16 @@ const NODE: &str = "/api/v1/nodes/node";
 
 /// Creates a cluster with a run that drains nodes. All pods are on one node, and a second node is
 /// cordoned.
-fn with_drain_run(drain: &Value) -> FakeCluster {
+fn with_drain_run(drain: &Value) -> RunCluster {
     let mut spec = native();
     spec["native"] = json!({"drain": drain});
     spec["safety"] = json!({"minHealthy": 0});
-    let cluster = FakeCluster::new(&spec);
+    let cluster = RunCluster::new(&spec);
     for (name, cordoned) in [("node", false), ("other", true)] {
         let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name},
             "spec": {"unschedulable": cordoned},
             "status": {"conditions": [{"type": "Ready", "status": "True"}]}});
-        cluster.store().put(&format!("/api/v1/nodes/{name}"), node);
+        cluster.create(node);
     }
     cluster.create_run(&json!({"experiment": "drill"}));
     cluster
@@ -506,7 +507,7 @@ async fn run_label_is_removed_from_externally_uncordoned_node() {
     let mut node = cluster.get(NODE).unwrap();
     assert_eq!(node["spec"]["unschedulable"], true, "{node}");
     node["spec"]["unschedulable"] = json!(false);
-    cluster.store().put(NODE, node);
+    cluster.put(node);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Verifying").await;
     let run = cluster.get(RUN).unwrap();
     let reason = &run["status"]["revert"]["reason"];
@@ -525,11 +526,11 @@ async fn fault_is_reverted_while_status_writes_fail() {
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
     let is_cordoned = || cluster.get(NODE).unwrap()["spec"]["unschedulable"] == true;
     assert!(is_cordoned());
-    cluster.store().rejected_writes = Some(("/drill-now/status", 500));
+    let rejection = cluster.reject_writes("/drill-now/status", 500);
     lead(&scheduler, Duration::from_mins(2), || !is_cordoned()).await;
     assert!(!is_cordoned());
     assert_eq!(cluster.phase(), "Active");
-    cluster.store().rejected_writes = None;
+    rejection.remove();
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["outcome"], "Aborted", "{}", run["status"]);
@@ -542,12 +543,12 @@ async fn revert_reason_survives_failed_status_writes() {
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Active").await;
     let path = cluster.create_stop();
-    cluster.store().rejected_writes = Some(("/drill-now/status", 500));
+    let rejection = cluster.reject_writes("/drill-now/status", 500);
     let is_cordoned = || cluster.get(NODE).unwrap()["spec"]["unschedulable"] == true;
     lead(&scheduler, Duration::from_mins(2), || !is_cordoned()).await;
     assert!(!is_cordoned());
-    cluster.store().remove(&path);
-    cluster.store().rejected_writes = None;
+    cluster.remove(&path);
+    rejection.remove();
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
     let reason = &run["status"]["reason"];
@@ -606,7 +607,7 @@ async fn node_is_uncordoned_even_if_its_label_was_removed() {
     let mut node = cluster.get(NODE).unwrap();
     let labels = node["metadata"]["labels"].as_object_mut().unwrap();
     assert!(labels.remove("firebreak.dev/changed-by").is_some());
-    cluster.store().put(NODE, node);
+    cluster.put(node);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     let run = cluster.get(RUN).unwrap();
     assert_eq!(run["status"]["outcome"], "Passed", "{}", run["status"]);
@@ -622,20 +623,18 @@ async fn drain_that_cannot_complete_does_not_touch_node() {
         let cluster = with_drain_run(&drain);
         let clock = clock();
         if budget {
-            cluster.store().rejected_writes = Some(("/eviction", 429));
+            cluster.reject_writes("/eviction", 429);
         } else {
             let path = format!("{POD}2");
             let mut pod = cluster.get(&path).unwrap();
             pod["spec"]["nodeName"] = json!("other");
-            cluster.store().put(&path, pod);
+            cluster.put(pod);
         }
         let scheduler = cluster.scheduler(&clock);
         lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
         let run = cluster.get(RUN).unwrap();
         assert_eq!(run["status"]["reason"], "Denied", "{}", run["status"]);
-        let store = cluster.store();
-        let mut writes = store.writes.iter();
-        assert!(!writes.any(|(_, path)| path == NODE), "{drain}");
+        assert!(cluster.writes().iter().all(|write| write.path != NODE), "{drain}");
     }
 }
 
@@ -643,7 +642,7 @@ async fn drain_that_cannot_complete_does_not_touch_node() {
 async fn passed_run_is_counted_when_write_responses_are_lost() {
     let cluster = with_drain_run(&json!({"duration": "60s"}));
     let clock = clock();
-    cluster.store().drops_phase_responses = true;
+    cluster.lose_responses_to_phase_changes();
     // No other test in this process has a passing NodeDrain run.
     let passed = || {
         let series = "firebreak_runs_total{database=\"StatefulSet db/ledger\",\
@@ -657,12 +656,12 @@ async fn passed_run_is_counted_when_write_responses_are_lost() {
 
 #[tokio::test(start_paused = true)]
 async fn rejected_run_is_counted_when_write_responses_are_lost() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     let mut other = native();
     other["native"] = json!({"drain": {"duration": "60s"}});
     cluster.create_run(&json!({"experiment": "drill", "frozen": other}));
-    cluster.store().drops_phase_responses = true;
+    cluster.lose_responses_to_phase_changes();
     // No other test in this process has a rejected NodeDrain run.
     let is_counted = || {
         let series = "firebreak_runs_total{database=\"StatefulSet db/ledger\",\
@@ -676,16 +675,15 @@ async fn rejected_run_is_counted_when_write_responses_are_lost() {
 
 #[tokio::test(start_paused = true)]
 async fn denied_injection_is_reported_in_run_status() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
-    lead(&scheduler, TIMEOUT, || {
+    lead_during(&scheduler, async {
         // The dry run was allowed; only the real request is denied.
-        if cluster.phase() == "Injecting" {
-            cluster.store().rejected_writes = Some(("/podchaos", 403));
-        }
-        cluster.phase() == "Closed"
+        cluster.wait_until(TIMEOUT, || cluster.phase() == "Injecting").await;
+        cluster.reject_writes("/podchaos", 403);
+        cluster.wait_until(TIMEOUT, || cluster.phase() == "Closed").await;
     })
     .await;
     let status = &cluster.get(RUN).unwrap()["status"];
@@ -696,12 +694,12 @@ async fn denied_injection_is_reported_in_run_status() {
 
 #[tokio::test(start_paused = true)]
 async fn rejected_injection_is_in_the_timeline_at_once_and_only_once() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Injecting").await;
-    cluster.store().rejected_writes = Some(("/podchaos", 403));
+    cluster.reject_writes("/podchaos", 403);
     lead(&scheduler, Duration::from_secs(5), || false).await;
     let timeline = cluster.get(RUN).unwrap()["status"]["timeline"].to_string();
     let event = "failed to inject the fault, and retrying: no";
@@ -710,7 +708,7 @@ async fn rejected_injection_is_in_the_timeline_at_once_and_only_once() {
 
 #[tokio::test(start_paused = true)]
 async fn invalid_policy_blocks_injection() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -726,9 +724,15 @@ async fn invalid_policy_blocks_injection() {
 
 #[tokio::test(start_paused = true)]
 async fn chaos_object_is_not_created_if_run_labels_are_stripped() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
-    cluster.store().strips_labels = true;
+    // A mutating webhook strips the labels of every new object.
+    cluster.hook(|_, request| {
+        if request.method == Method::POST {
+            request.body["metadata"]["labels"] = Value::Null;
+        }
+        Action::Pass
+    });
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
@@ -740,7 +744,7 @@ async fn chaos_object_is_not_created_if_run_labels_are_stripped() {
 
 #[tokio::test(start_paused = true)]
 async fn slow_event_writes_do_not_delay_revert() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let scheduler = cluster.scheduler(&clock);
@@ -748,8 +752,8 @@ async fn slow_event_writes_do_not_delay_revert() {
     lead(&scheduler, TIMEOUT, || cluster.get(chaos_path).is_some()).await;
     let mut run = cluster.get(RUN).unwrap();
     run["spec"]["abort"] = json!(true);
-    cluster.store().put(RUN, run);
-    cluster.store().slow_path = Some("/events");
+    cluster.put(run);
+    cluster.slow_down("/events");
     let started = Cell::new(None);
     lead(&scheduler, TIMEOUT, || {
         if cluster.phase() == "Reverting" && started.get().is_none() {
@@ -765,13 +769,13 @@ async fn slow_event_writes_do_not_delay_revert() {
 
 #[tokio::test(start_paused = true)]
 async fn next_leader_does_not_recreate_deleted_emergency_stop() {
-    let cluster = FakeCluster::new(&template());
+    let cluster = RunCluster::new(&template());
     let clock = clock();
     let spec = template()["template"]["spec"].clone();
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos", "spec": spec,
         "metadata": {"name": "drill-now", "namespace": "db", "uid": "chaos", "finalizers": ["held"]}});
-    let path = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
-    cluster.store().put(path, chaos.clone());
+
+    cluster.create(chaos.clone());
     cluster.create_run(&json!({"experiment": "drill", "frozen": template()}));
     // The run found a data inconsistency, and stays open until its chaos object is gone.
     let chaos_status = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
@@ -779,22 +783,17 @@ async fn next_leader_does_not_recreate_deleted_emergency_stop() {
     let status = json!({"phase": "Closing", "since": "2026-10-01T10:00:00Z", "outcome": "Failed",
         "reason": "DataInconsistency", "chaosObject": chaos_status});
     cluster.set_status(RUN, status);
-    let stop = || {
-        let store = cluster.store();
-        let mut all = store.objects.keys();
-        let found = all.find(|it| it.contains("/emergencystops/"));
-        found.cloned()
-    };
+    let stop = || cluster.list(&format!("{GROUP}/emergencystops")).first().map(path_of);
     lead(&cluster.scheduler(&clock), Duration::from_secs(10), || false).await;
     let stop_path = stop().unwrap();
-    cluster.store().remove(&stop_path);
+    cluster.remove(&stop_path);
     lead(&cluster.scheduler(&clock), Duration::from_secs(10), || false).await;
     assert_eq!((cluster.phase().as_str(), stop()), ("Closing", None));
 }
 
 #[tokio::test(start_paused = true)]
 async fn run_name_too_long_for_a_label_still_creates_emergency_stop() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let clock = clock();
     let name = format!("drill-{}", "a".repeat(60));
     let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
@@ -802,24 +801,21 @@ async fn run_name_too_long_for_a_label_still_creates_emergency_stop() {
         "spec": {"experiment": "drill", "frozen": native()},
         "status": {"phase": "Closing", "since": "2026-10-01T10:00:00Z", "outcome": "Failed",
             "reason": "DataInconsistency"}});
-    let path = format!("{GROUP}/namespaces/db/experimentruns/{name}");
-    cluster.store().put(&path, run);
+
+    cluster.create(run);
     lead(&cluster.scheduler(&clock), Duration::from_secs(10), || false).await;
-    let store = cluster.store();
-    let mut all = store.objects.keys();
-    assert!(all.any(|it| it.contains("/emergencystops/")));
+    assert!(!cluster.list(&format!("{GROUP}/emergencystops")).is_empty());
 }
 
 /// Creates a run that deletes a pod of a workload that a policy protects, so the run needs a
 /// reservation.
-fn with_protected_workload() -> FakeCluster {
+fn with_protected_workload() -> RunCluster {
     let mut spec = native();
     spec["safety"] = json!({"minHealthy": 2});
-    let cluster = FakeCluster::new(&spec);
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": 1}}});
-    let path = format!("{GROUP}/blastradiuspolicies/p");
-    cluster.store().put(&path, policy);
+    let cluster = RunCluster::new(&spec);
+    let policy = blast_radius_policy("p", &json!({"limits": {"minHealthy": 1}}));
+
+    cluster.create(policy);
     cluster.create_run(&json!({"experiment": "drill"}));
     cluster
 }
@@ -834,10 +830,10 @@ async fn failed_reservation_renewal_is_retried_promptly() {
     let ledger = format!("{GROUP}/namespaces/firebreak/blastledgers/statefulset.db.ledger");
     let reservations = || cluster.get(&ledger).unwrap()["spec"]["reservations"].clone();
     let before = reservations();
-    cluster.store().rejected_writes = Some(("/statefulset.db.ledger", 409));
+    let rejection = cluster.reject_writes("/statefulset.db.ledger", 409);
     lead(&scheduler, Duration::from_secs(40), || false).await;
     assert_eq!(reservations(), before);
-    cluster.store().rejected_writes = None;
+    rejection.remove();
     lead(&scheduler, Duration::from_secs(5), || false).await;
     assert_eq!(cluster.phase(), "Verifying");
     assert_ne!(reservations(), before);
@@ -858,10 +854,10 @@ async fn reservation_is_held_until_pods_recover_or_workload_is_gone() {
             lead(&scheduler, Duration::from_mins(5), || false).await;
             assert_eq!(cluster.phase(), "Closing", "{:#}", cluster.get(RUN).unwrap());
             cluster.retain_pods(pods, "True");
-            let mut workload = cluster.store().remove(set).unwrap();
+            let mut workload = cluster.remove(set).unwrap();
             workload["spec"]["replicas"] = json!(pods);
             if exists {
-                cluster.store().put(set, workload);
+                cluster.put(workload);
             }
             lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
             assert_eq!(cluster.phase(), "Closed", "{pods} {exists}");
@@ -883,14 +879,16 @@ async fn only_transient_webhook_denials_are_retried() {
         (&["MinHealthyBreached"], "Denied"),
         (&[], "Denied"),
     ] {
-        let cluster = FakeCluster::new(&template());
+        let cluster = RunCluster::new(&template());
         let clock = clock();
         cluster.create_run(&json!({"experiment": "drill", "dryRun": true}));
-        cluster.store().rejected_writes = Some(("/podchaos", 403));
-        cluster.store().denial_reasons = reasons;
+        let rejection = cluster.on(
+            |request| request.is_write() && request.path().ends_with("/podchaos"),
+            Action::Respond(Reply::denial("no", reasons)),
+        );
         let scheduler = cluster.scheduler(&clock);
         lead(&scheduler, Duration::from_secs(30), || false).await;
-        cluster.store().rejected_writes = None;
+        rejection.remove();
         lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
         let status = &cluster.get(RUN).unwrap()["status"];
         assert_eq!(status["reason"], expected, "{reasons:?}: {status}");
@@ -902,11 +900,11 @@ async fn only_transient_webhook_denials_are_retried() {
 async fn run_with_ledger_outage(outage: Duration) -> (Value, usize) {
     let cluster = with_protected_workload();
     let clock = clock();
-    cluster.store().rejected_writes = Some(("/blastledgers", 500));
+    let rejection = cluster.reject_writes("/blastledgers", 500);
     let scheduler = cluster.scheduler(&clock);
     lead(&scheduler, outage, || cluster.phase() == "Closed").await;
     assert_eq!(cluster.deleted_pod_count(), 0);
-    cluster.store().rejected_writes = None;
+    rejection.remove();
     lead(&scheduler, TIMEOUT, || cluster.phase() == "Closed").await;
     (cluster.get(RUN).unwrap()["status"].clone(), cluster.deleted_pod_count())
 }

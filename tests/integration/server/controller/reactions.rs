@@ -1,5 +1,7 @@
 //! Tests how quickly runs react to watch events, and what slow, failed or silent requests delay.
 
+use std::sync::Arc;
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -7,16 +9,34 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::{NODE, TIMEOUT, native, template, with_drain_run};
-use crate::support::fake_cluster::{FakeCluster, GROUP, POD, RUN, clock, lead, lead_during};
+use crate::support::fake_api::Action;
+use crate::support::objects::blast_radius_policy;
+use crate::support::run_cluster::{GROUP, POD, RUN, RunCluster, clock, lead_during};
 
 const SECOND: Duration = Duration::from_secs(1);
 const CHAOS: &str = "/apis/chaos-mesh.org/v1alpha1/namespaces/db/podchaos/drill-now";
 
-impl FakeCluster {
+impl RunCluster {
     /// Waits for the run to enter a phase, and panics if it does not do so in time.
     async fn expect_phase(&self, phase: &str, limit: Duration) {
         let is_in_time = self.wait_until(limit, || self.phase() == phase).await;
         assert!(is_in_time, "not {phase} within {limit:?}: {:#}", self.status(RUN));
+    }
+
+    /// Fails the next lists of all ExperimentRuns. Returns the number that have yet to fail.
+    fn fail_run_lists(&self, count: usize) -> Arc<AtomicUsize> {
+        let failures_left = Arc::new(AtomicUsize::new(count));
+        let counter = Arc::clone(&failures_left);
+        self.hook(move |_, request| {
+            let lists_all_runs =
+                request.is_list() && request.path() == format!("{GROUP}/experimentruns");
+            if !lists_all_runs || counter.load(Ordering::SeqCst) == 0 {
+                return Action::Pass;
+            }
+            counter.fetch_sub(1, Ordering::SeqCst);
+            Action::fail(500, "no")
+        });
+        failures_left
     }
 
     fn set_role(&self, pod: &str, role: &str) {
@@ -60,14 +80,14 @@ impl FakeCluster {
 }
 
 /// Creates a run against a replica of a database whose primary is `ledger-0`.
-fn with_database(mut spec: Value) -> FakeCluster {
+fn with_database(mut spec: Value) -> RunCluster {
     spec["database"] = spec.as_object_mut().unwrap().remove("workload").unwrap();
     spec["targets"] = json!("Replicas");
     spec["safety"] = json!({"minHealthy": 1});
     if let Some(labels) = spec.pointer_mut("/template/spec/selector/labelSelectors") {
         labels["role"] = json!("replica");
     }
-    let cluster = FakeCluster::new(&spec);
+    let cluster = RunCluster::new(&spec);
     let annotations =
         json!({"firebreak.dev/database": "postgresql", "firebreak.dev/role-label": "role=primary"});
     let set = "/apis/apps/v1/namespaces/db/statefulsets/ledger";
@@ -88,7 +108,7 @@ fn without_stability_period(mut spec: Value) -> Value {
 async fn idle_replicas_send_no_list_or_get() {
     let mut spec = native();
     spec["schedules"] = json!([{"schedule": "0 3 * * *"}]);
-    let cluster = FakeCluster::new(&spec);
+    let cluster = RunCluster::new(&spec);
     let clock = clock();
     cluster.create_run(&json!({"experiment": "drill"}));
     let leader = cluster.scheduler(&clock);
@@ -97,7 +117,7 @@ async fn idle_replicas_send_no_list_or_get() {
         let idle = async {
             cluster.expect_phase("Closed", TIMEOUT).await;
             sleep(Duration::from_secs(30)).await;
-            cluster.store().reads.clear();
+            cluster.take_requests();
             sleep(Duration::from_mins(10)).await;
         };
         tokio::select! {
@@ -107,17 +127,18 @@ async fn idle_replicas_send_no_list_or_get() {
         }
     })
     .await;
-    assert_eq!(cluster.store().reads, Vec::<String>::new());
+    let mut reads = cluster.take_requests();
+    reads.retain(|request| !request.is_write() && !request.is_watch());
+    assert!(reads.is_empty(), "{reads:?}");
 }
 
 #[tokio::test(start_paused = true)]
 async fn run_without_stability_period_injects_within_a_second() {
     for spec in [native(), template()] {
-        let cluster = FakeCluster::new(&without_stability_period(spec));
+        let cluster = RunCluster::new(&without_stability_period(spec));
         // With a policy, the run needs a reservation.
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": 1}}});
-        cluster.store().put(&format!("{GROUP}/blastradiuspolicies/p"), policy);
+        let policy = blast_radius_policy("p", &json!({"limits": {"minHealthy": 1}}));
+        cluster.create(policy);
         let is_injected = || cluster.deleted_pod_count() > 0 || cluster.get(CHAOS).is_some();
         let is_in_time = lead_during(&cluster.scheduler(&clock()), async {
             sleep(SECOND * 7).await;
@@ -139,7 +160,7 @@ async fn emergency_stop_aborts_run_within_three_seconds_while_watches_are_silent
             cluster.expect_phase("Active", TIMEOUT).await;
             sleep(SECOND + delay).await;
             assert!(!is_uncordoned());
-            cluster.store().silent_watches = true;
+            cluster.silence_watches();
             cluster.create_stop();
             cluster.wait_until(SECOND * 3, is_uncordoned).await
         })
@@ -202,10 +223,10 @@ async fn two_primaries_fail_recovery_only_if_they_last() {
 async fn recovery_interval_is_narrow_and_true_and_needs_few_writes() {
     let mut spec = native();
     spec["recovery"]["poll"] = json!("15s");
-    let cluster = FakeCluster::new(&spec);
-    cluster.store().pod_startup = Duration::from_millis(12_345);
+    let cluster = RunCluster::new(&spec);
+    cluster.kubelet().pod_startup = Duration::from_millis(12_345);
     cluster.create_run(&json!({"experiment": "drill"}));
-    let run_writes = || cluster.store().writes.iter().filter(|it| it.1 == RUN).count();
+    let run_writes = || cluster.writes().iter().filter(|write| write.path == RUN).count();
     let writes = lead_during(&cluster.scheduler(&clock()), async {
         cluster.expect_phase("Verifying", TIMEOUT).await;
         let before = run_writes();
@@ -215,7 +236,7 @@ async fn recovery_interval_is_narrow_and_true_and_needs_few_writes() {
     .await;
     let recovery = &cluster.status(RUN)["recovery"];
     let start: Timestamp = recovery["clockStart"].as_str().unwrap().parse().unwrap();
-    let ready_at = cluster.store().last_ready_at.unwrap();
+    let ready_at = cluster.kubelet().last_ready_at.unwrap();
     let actual = ready_at.duration_since(start).as_millis();
     let bound = |name: &str| i128::from(recovery["milliseconds"][name].as_u64().unwrap());
     let low = bound("low");
@@ -228,41 +249,43 @@ async fn recovery_interval_is_narrow_and_true_and_needs_few_writes() {
 
 #[tokio::test(start_paused = true)]
 async fn failed_initial_list_is_retried_promptly() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     cluster.create_run(&json!({"experiment": "drill"}));
-    cluster.store().failing_run_lists = 2;
+    let failures_left = cluster.fail_run_lists(2);
     let started = cluster.expect_phase("Preflight", SECOND * 3);
     lead_during(&cluster.scheduler(&clock()), started).await;
-    assert_eq!(cluster.store().failing_run_lists, 0);
+    assert_eq!(failures_left.load(Ordering::SeqCst), 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn failed_relist_after_a_closed_watch_is_retried_promptly() {
-    let cluster = FakeCluster::new(&native());
-    lead_during(&cluster.scheduler(&clock()), async {
+    let cluster = RunCluster::new(&native());
+    let failures_left = lead_during(&cluster.scheduler(&clock()), async {
         sleep(SECOND).await;
-        cluster.store().failing_run_lists = 1;
-        cluster.disconnect_watches();
+        let failures_left = cluster.fail_run_lists(1);
+        cluster.close_watches();
         cluster.create_run(&json!({"experiment": "drill"}));
         cluster.expect_phase("Preflight", SECOND * 5).await;
+        failures_left
     })
     .await;
-    assert_eq!(cluster.store().failing_run_lists, 0);
+    assert_eq!(failures_left.load(Ordering::SeqCst), 0);
 }
 
 #[tokio::test(start_paused = true)]
 async fn slow_experiment_requests_do_not_delay_run() {
     let mut durations = Vec::new();
-    for slow_path in [None, Some("/sanctionedexperiments")] {
-        let cluster = FakeCluster::new(&native());
+    for is_slow in [false, true] {
+        let cluster = RunCluster::new(&native());
         cluster.create_run(&json!({"experiment": "drill"}));
         let started = Instant::now();
-        lead(&cluster.scheduler(&clock()), TIMEOUT, || {
+        lead_during(&cluster.scheduler(&clock()), async {
             // From this phase on, the run no longer depends on its SanctionedExperiment.
-            if cluster.phase() == "Preflight" {
-                cluster.store().slow_path = slow_path;
+            cluster.expect_phase("Preflight", TIMEOUT).await;
+            if is_slow {
+                cluster.slow_down("/sanctionedexperiments");
             }
-            cluster.phase() == "Closed"
+            cluster.expect_phase("Closed", TIMEOUT).await;
         })
         .await;
         let status = cluster.status(RUN);
@@ -274,11 +297,11 @@ async fn slow_experiment_requests_do_not_delay_run() {
 
 #[tokio::test(start_paused = true)]
 async fn run_in_preflight_injects_nothing_after_its_experiment_is_deleted() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     cluster.create_run(&json!({"experiment": "drill"}));
     lead_during(&cluster.scheduler(&clock()), async {
         cluster.expect_phase("Preflight", TIMEOUT).await;
-        cluster.store().remove(&format!("{GROUP}/namespaces/db/sanctionedexperiments/drill"));
+        cluster.remove(&format!("{GROUP}/namespaces/db/sanctionedexperiments/drill"));
         cluster.expect_phase("Closed", TIMEOUT).await;
     })
     .await;
@@ -288,13 +311,14 @@ async fn run_in_preflight_injects_nothing_after_its_experiment_is_deleted() {
 #[tokio::test(start_paused = true)]
 async fn slow_or_failing_run_does_not_delay_another() {
     for is_slow in [true, false] {
-        let cluster = FakeCluster::new(&native());
+        let cluster = RunCluster::new(&native());
         cluster.add_namespace("other", &without_stability_period(native()));
         cluster.create_run(&json!({"experiment": "drill"}));
+        let mut rejection = None;
         if is_slow {
-            cluster.store().slow_path = Some("/experimentruns/drill-now");
+            cluster.slow_down("/experimentruns/drill-now");
         } else {
-            cluster.store().rejected_writes = Some(("/drill-now/status", 500));
+            rejection = Some(cluster.reject_writes("/drill-now/status", 500));
         }
         let path = format!("{GROUP}/namespaces/other/experimentruns/second");
         let run = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ExperimentRun",
@@ -302,11 +326,13 @@ async fn slow_or_failing_run_does_not_delay_another() {
             "spec": {"experiment": "drill"}});
         lead_during(&cluster.scheduler(&clock()), async {
             sleep(SECOND).await;
-            cluster.store().put(&path, run);
-            let is_injected = || !cluster.store().delete_options.is_empty();
+            cluster.create(run);
+            let is_injected = || !cluster.pod_deletions().is_empty();
             let is_in_time = cluster.wait_until(SECOND, is_injected).await;
             assert!(is_in_time, "{is_slow}: {:#}", cluster.status(&path));
-            cluster.store().rejected_writes = None;
+            if let Some(rejection) = rejection {
+                rejection.remove();
+            }
             cluster.expect_phase("Closed", TIMEOUT).await;
         })
         .await;

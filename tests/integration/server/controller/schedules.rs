@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::{TIMEOUT, native};
-use crate::support::fake_cluster::{FakeCluster, RUN, clock, lead, lead_during};
+use crate::support::run_cluster::{RUN, RunCluster, clock, lead, lead_during};
 
 const EXPERIMENT: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/sanctionedexperiments/drill";
 const RUNS: &str = "/apis/firebreak.dev/v1alpha1/experimentruns";
@@ -20,7 +20,7 @@ fn scheduled(schedule: &str) -> Value {
 }
 
 /// Returns the Warning Events with this reason about the object with this name.
-fn warnings(cluster: &FakeCluster, name: &str, reason: &str) -> Vec<Value> {
+fn warnings(cluster: &RunCluster, name: &str, reason: &str) -> Vec<Value> {
     let mut events = cluster.list("/api/v1/events");
     events.retain(|it| {
         it["type"] == "Warning" && it["involvedObject"]["name"] == name && it["reason"] == reason
@@ -30,10 +30,10 @@ fn warnings(cluster: &FakeCluster, name: &str, reason: &str) -> Vec<Value> {
 
 #[tokio::test(start_paused = true)]
 async fn tick_starts_no_run_during_emergency_stop_while_watches_are_silent() {
-    let cluster = FakeCluster::new(&scheduled("1 10 * * *"));
+    let cluster = RunCluster::new(&scheduled("1 10 * * *"));
     lead_during(&cluster.scheduler(&clock()), async {
         sleep(Duration::from_secs(59)).await;
-        cluster.store().silent_watches = true;
+        cluster.silence_watches();
         cluster.create_stop();
         sleep(Duration::from_secs(5)).await;
     })
@@ -45,7 +45,7 @@ async fn tick_starts_no_run_during_emergency_stop_while_watches_are_silent() {
 
 #[tokio::test(start_paused = true)]
 async fn experiments_with_the_same_name_in_two_namespaces_are_independent() {
-    let cluster = FakeCluster::new(&native());
+    let cluster = RunCluster::new(&native());
     let mut spec = scheduled("1 10 * * *");
     spec["minimumInterval"] = json!("1h");
     cluster.add_namespace("other", &spec);
@@ -64,8 +64,8 @@ async fn schedule_stopped_by_failures_reports_it_until_resumed() {
     let mut spec = scheduled("1,4,6 10 * * *");
     spec["minimumInterval"] = json!("1m");
     spec["stopAfterFailures"] = json!(1);
-    let cluster = FakeCluster::new(&spec);
-    cluster.store().pod_startup = SLOW_STARTUP;
+    let cluster = RunCluster::new(&spec);
+    cluster.kubelet().pod_startup = SLOW_STARTUP;
     let has_next_tick = |status: &Value| status["nextTicks"][0].is_string();
     lead_during(&cluster.scheduler(&clock()), async {
         // The first tick fails, and the second one is skipped.
@@ -78,7 +78,7 @@ async fn schedule_stopped_by_failures_reports_it_until_resumed() {
         assert_eq!(runs.len(), 1);
         assert_eq!(warnings(&cluster, "drill", "StoppedAfterFailures").len(), 1);
 
-        cluster.store().pod_startup = Duration::from_secs(2);
+        cluster.kubelet().pod_startup = Duration::from_secs(2);
         let annotations =
             json!({"firebreak.dev/resumed-after": runs[0]["metadata"]["creationTimestamp"]});
         cluster.patch(EXPERIMENT, &json!({"metadata": {"annotations": annotations}}));
@@ -95,8 +95,8 @@ async fn schedule_stopped_by_failures_reports_it_until_resumed() {
 
 #[tokio::test(start_paused = true)]
 async fn failed_run_emits_an_event() {
-    let cluster = FakeCluster::new(&native());
-    cluster.store().pod_startup = SLOW_STARTUP;
+    let cluster = RunCluster::new(&native());
+    cluster.kubelet().pod_startup = SLOW_STARTUP;
     cluster.create_run(&json!({"experiment": "drill"}));
     let events = || warnings(&cluster, "drill-now", "RecoveryDeadlineExceeded");
     lead(&cluster.scheduler(&clock()), TIMEOUT, || !events().is_empty()).await;

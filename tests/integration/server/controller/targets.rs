@@ -7,26 +7,25 @@ use serde_json::{Value, json};
 use tokio::time::sleep;
 
 use super::{TIMEOUT, native};
-use crate::quick::guard::judge::spec::objects;
-use crate::support::fake_cluster::{FakeCluster, GROUP, RUN, clock, lead_during};
-use crate::support::source::source;
+use crate::support::objects::{FIREBREAK, blast_radius_policy, resource};
+use crate::support::run_cluster::{RUN, RunCluster, clock, lead_during};
+use crate::support::world::World;
 
 const EXPERIMENT: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/sanctionedexperiments/drill";
 const SETS: &str = "/apis/apps/v1/namespaces/db/statefulsets";
 const PODS: &str = "/api/v1/namespaces/db/pods";
 
 /// Returns a cluster with the PostgreSQL StatefulSet `ledger` and the MySQL release `mysql`.
-fn cluster(spec: &Value) -> FakeCluster {
-    let cluster = FakeCluster::new(spec);
-    let world = source("tests/data/without-operators.yaml").text;
-    let all = objects(&world, "without-operators.yaml");
+fn cluster(spec: &Value) -> RunCluster {
+    let cluster = RunCluster::new(spec);
+    let all = World::load("tests/data/without-operators.yaml").to_objects();
     for set in all.iter().filter(|it| it.is("apps", "StatefulSet")) {
         let name = &set.reference().name;
         let set = set.value();
-        cluster.store().put(&format!("{SETS}/{name}"), set.clone());
+        cluster.create(set.clone());
         for index in 0..set["spec"]["replicas"].as_u64().unwrap() {
             let path = format!("{PODS}/{name}-{index}");
-            cluster.store().pod(&path, true);
+            cluster.add_pod(&path);
             let mut pod = set["spec"]["template"].clone();
             pod["metadata"]["ownerReferences"] = json!([{"apiVersion": "apps/v1",
                 "kind": "StatefulSet", "name": name, "controller": true}]);
@@ -38,7 +37,7 @@ fn cluster(spec: &Value) -> FakeCluster {
 }
 
 /// Waits for a resync, and returns the status, reason and message of the `Ready` condition.
-async fn ready(cluster: &FakeCluster) -> String {
+async fn ready(cluster: &RunCluster) -> String {
     sleep(Duration::from_secs(31)).await;
     let condition = &cluster.status(EXPERIMENT)["conditions"][0];
     let fields = ["status", "reason", "message"].map(|it| condition[it].as_str().unwrap());
@@ -92,7 +91,7 @@ async fn stop_on_a_database_ends_a_run_that_scaled_one_of_its_workloads_to_zero(
         assert!(is_scaled, "{:#}", cluster.status(RUN));
         assert_eq!(cluster.status(EXPERIMENT)["target"], "StatefulSet db/mysql");
         for index in 0..2 {
-            cluster.store().remove(&format!("{PODS}/mysql-secondary-{index}"));
+            cluster.remove(&format!("{PODS}/mysql-secondary-{index}"));
         }
         sleep(Duration::from_mins(1)).await;
         assert_eq!(cluster.phase(), "Active", "{:#}", cluster.status(RUN));
@@ -105,28 +104,24 @@ async fn stop_on_a_database_ends_a_run_that_scaled_one_of_its_workloads_to_zero(
 }
 
 /// Returns a cluster in which only the profile `tally` makes `ledger` a database, led by `ledger-2`.
-fn profiled_cluster(fields: &Value) -> FakeCluster {
+fn profiled_cluster(fields: &Value) -> RunCluster {
     let mut spec = native();
     let target = json!({"workload": null, "database": {"kind": "tally", "name": "ledger"}});
     json_patch::merge(&mut spec, &target);
     json_patch::merge(&mut spec, fields);
-    let cluster = FakeCluster::new(&spec);
-    let put = |plural: &str, kind: &str, spec: Value| {
-        let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": kind,
-            "metadata": {"name": "tally"}, "spec": spec});
-        cluster.store().put(&format!("{GROUP}/{plural}/tally"), object);
-    };
+    let cluster = RunCluster::new(&spec);
+
     let profile = json!({"members": {"matchLabels": {"app": "ledger"}}, "leader": {"expression": "pod.ordinal == 2"}});
-    put("databaseprofiles", "DatabaseProfile", profile);
+    cluster.create(resource(FIREBREAK, "DatabaseProfile", "tally", &json!({"spec": profile})));
     let policy =
         json!({"protects": {"databases": ["tally"]}, "limits": {"database": {"primary": "Never"}}});
-    put("blastradiuspolicies", "BlastRadiusPolicy", policy);
+    cluster.create(blast_radius_policy("tally", &policy));
     cluster.create_run(&json!({"experiment": "drill"}));
     cluster
 }
 
 /// Waits for the run to end, and returns its status.
-async fn finish(cluster: &FakeCluster) -> Value {
+async fn finish(cluster: &RunCluster) -> Value {
     let closed = cluster.wait_until(TIMEOUT, || cluster.phase() == "Closed");
     lead_during(&cluster.scheduler(&clock()), closed).await;
     cluster.status(RUN)

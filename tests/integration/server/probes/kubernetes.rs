@@ -16,13 +16,13 @@ use tokio_tungstenite::tungstenite::handshake::server::{
 
 use super::{ProbeHarness, probe};
 use crate::support::fake_api::FakeApi;
+use crate::support::objects::resource;
 
 fn put_cluster(api: &FakeApi, status: &str, reason: &str) {
     let condition = json!({"type": "Ready", "status": status, "reason": reason});
     let object = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
         "metadata": {"name": "pg", "namespace": "shop"}, "status": {"conditions": [condition]}});
-    let path = "/apis/postgresql.cnpg.io/v1/namespaces/shop/clusters/pg";
-    api.put(path, Some(object));
+    api.put(object);
 }
 
 #[tokio::test]
@@ -37,11 +37,8 @@ async fn condition_probe_reads_any_kind() {
         )
         .await;
 
-    let resource = json!({"name": "clusters", "singularName": "cluster", "kind": "Cluster",
-        "namespaced": true, "verbs": ["get", "list"]});
-    let list = json!({"kind": "APIResourceList", "apiVersion": "v1",
-        "groupVersion": "postgresql.cnpg.io/v1", "resources": [resource]});
-    api.put("/apis/postgresql.cnpg.io/v1", Some(list));
+    // A Cluster of another name makes the kind known, with its scope.
+    api.put(resource("postgresql.cnpg.io/v1", "Cluster", "shop/other", &json!({})));
     let is_get_error =
         |message: &str| message.contains("failed to get Cluster \"pg\": 404 NotFound");
     harness.wait_until(|it| is_get_error(&it.seen)).await;

@@ -122,7 +122,7 @@ fn put_secret(api: &FakeApi, name: &str, values: &[(&str, &str)]) {
     let data: serde_json::Map<String, Value> = data.collect();
     let secret = json!({"apiVersion": "v1", "kind": "Secret",
         "metadata": {"name": name, "namespace": "shop"}, "data": data});
-    api.put(&format!("/api/v1/namespaces/shop/secrets/{name}"), Some(secret));
+    api.put(secret);
 }
 
 #[tokio::test]

@@ -161,9 +161,9 @@ async fn https_probe_trusts_the_configured_ca() {
     harness.wait_for_result(CheckOutcome::Good).await;
 
     put_secret(&api, "authority", &[("ca.crt", "no certificate")]);
-    let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "authority"},
+    let map = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "authority", "namespace": "shop"},
         "data": {"ca.crt": certificate.authority}});
-    api.put("/api/v1/namespaces/shop/configmaps/authority", Some(map));
+    api.put(map);
     ProbeHarness::new(&api, &[probe("http", spec)]).wait_for_result(CheckOutcome::Good).await;
 }
 

@@ -8,8 +8,9 @@ use firebreak::server::manifests::backups::mutating_configuration;
 use firebreak::server::manifests::webhooks::MatchConditionSupport;
 use serde_json::{Value, json};
 
-use crate::quick::backup::spec::{World, object, operators, schema};
 use crate::server::webhook::match_conditions::condition_holds;
+use crate::support::injection::{Lookup, operator_accounts, schema_from_lines};
+use crate::support::objects::object;
 
 /// A change to a database object.
 type Change = fn(&mut Value);
@@ -70,11 +71,11 @@ fn is_no_op(request: &Request) -> bool {
         "metadata": {"name": "every"}, "spec": {"appliesTo": {"databases": ["*"]},
             "storage": {"name": "s", "s3": {"bucket": "b", "credentialsSecret": "keys"}},
             "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}}));
-    let schema = schema("spec.backup.image: string").map(Schema::new);
+    let schema = schema_from_lines("spec.backup.image: string").map(Schema::new);
     let context = InjectionContext {
         schema: schema.as_ref(),
-        around: &World::default(),
-        operators: &operators(),
+        around: &Lookup::default(),
+        operators: &operator_accounts(),
     };
     let injection = inject(request, &Defaults::compile([&defaults]).unwrap(), &context);
     injection.patch.is_empty() && injection.warnings.is_empty()

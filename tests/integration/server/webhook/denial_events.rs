@@ -4,14 +4,14 @@ use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::examples;
 use firebreak::guard::judge::judge;
-use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::webhook::denials::Denials;
 use serde_json::{Value, json};
 use tokio::time::{Duration, sleep};
 
-use crate::quick::model::inventory::facts::{example_world, policies};
+use crate::support::examples::default_policies;
 use crate::support::fake_api::FakeApi;
+use crate::support::objects::blast_radius_policy;
+use crate::support::world::World;
 
 const EVENTS: &str = "/apis/events.k8s.io/v1/namespaces/percona/events";
 
@@ -27,8 +27,8 @@ fn kill(name: &str) -> Request {
 /// Returns the created Events and the updates to them.
 fn event_writes(api: &FakeApi) -> (Vec<Value>, Vec<Value>) {
     let writes = api.writes().into_iter();
-    let events = writes.inspect(|(path, _)| assert!(path.starts_with(EVENTS), "{path}"));
-    events.map(|(_, body)| body).partition(|body| body.get("reason").is_some())
+    let events = writes.inspect(|write| assert!(write.path.starts_with(EVENTS), "{write:?}"));
+    events.map(|write| write.body).partition(|body| body.get("reason").is_some())
 }
 
 #[tokio::test(start_paused = true)]
@@ -36,8 +36,8 @@ async fn repeated_denials_are_aggregated_into_one_event() {
     let api = FakeApi::default();
     let (denials, task) = Denials::new(api.client(), "firebreak-0");
     let task = tokio::spawn(task);
-    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
-    let policies = policies();
+    let inventory = World::example().inventory();
+    let policies = default_policies();
     let now = examples::now();
     let record = |request: &Request| {
         let verdict = judge(&inventory, &policies, request, now);
@@ -75,8 +75,8 @@ async fn denials_with_distinct_names_create_a_bounded_number_of_events() {
     let api = FakeApi::default();
     let (denials, task) = Denials::new(api.client(), "firebreak-0");
     let task = tokio::spawn(task);
-    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
-    let policies = policies();
+    let inventory = World::example().inventory();
+    let policies = default_policies();
     let now = examples::now();
     let verdict = judge(&inventory, &policies, &kill("all"), now);
     for number in 0..400 {
@@ -92,10 +92,10 @@ async fn denials_with_distinct_names_create_a_bounded_number_of_events() {
 async fn audit_mode_reports_what_it_would_deny() {
     let api = FakeApi::default();
     let (denials, task) = Denials::new(api.client(), "firebreak-0");
-    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "trial"}, "spec": {"enforcement": "Audit", "limits": {"maxPods": 1}}});
-    let policies = PolicySet::compile(&[Object::new(policy).unwrap()]).unwrap();
+    let inventory = World::example().inventory();
+    let policy =
+        blast_radius_policy("trial", &json!({"enforcement": "Audit", "limits": {"maxPods": 1}}));
+    let policies = World::new([policy]).policies();
     let request = kill("all");
     let now = examples::now();
     denials.report(&request, &judge(&inventory, &policies, &request, now), now);
@@ -109,9 +109,9 @@ async fn audit_mode_reports_what_it_would_deny() {
 
 #[tokio::test(start_paused = true)]
 async fn flood_silences_no_other_namespace_or_user() {
-    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
+    let inventory = World::example().inventory();
     let now = examples::now();
-    let verdict = judge(&inventory, &policies(), &kill("all"), now);
+    let verdict = judge(&inventory, &default_policies(), &kill("all"), now);
     let mut elsewhere = kill("elsewhere");
     let mut colleague = kill("colleague");
     elsewhere.target.namespace = "shop".to_owned();
@@ -133,7 +133,7 @@ async fn flood_silences_no_other_namespace_or_user() {
         let writes = api.writes();
         assert!(writes.len() <= 258, "{} Events", writes.len());
         for name in ["elsewhere", "colleague"] {
-            assert!(writes.iter().any(|(_, event)| event["regarding"]["name"] == name), "{name}");
+            assert!(writes.iter().any(|write| write.body["regarding"]["name"] == name), "{name}");
         }
     }
 }

@@ -2,16 +2,15 @@
 
 use std::time::Duration;
 
-use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
 use firebreak::guard::judge::{Decision, Verdict, judge};
-use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::webhook::exemption_usage::ExemptionUsage;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use crate::support::fake_api::FakeApi;
+use crate::support::fake_api::{Action, FakeApi};
+use crate::support::objects::{blast_radius_policy, object, ready_pod};
+use crate::support::world::World;
 
 const DRILL: &str = "/apis/firebreak.dev/v1alpha1/exemptions/drill";
 
@@ -31,7 +30,7 @@ fn api() -> FakeApi {
     let api = FakeApi::default();
     let mut exemption = exemption();
     exemption["status"] = json!({"state": "Active"});
-    api.put(DRILL, Some(exemption));
+    api.put(exemption);
     api
 }
 
@@ -41,19 +40,14 @@ fn status(api: &FakeApi) -> Value {
 
 /// Returns a request that kills both pods in `shop`, where the limit is one, and its verdict.
 fn kill() -> (Request, Verdict) {
-    let object = |value: Value| Object::new(value).unwrap();
-    let pod = |name: &str| {
-        object(json!({"apiVersion": "v1", "kind": "Pod",
-            "metadata": {"name": name, "namespace": "shop"}, "spec": {"containers": [{"name": "c"}]},
-            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}))
-    };
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "production"}, "spec": {"limits": {"maxPods": 1}}});
+    let pods = ["shop/a", "shop/b"]
+        .map(|name| ready_pod(name, &json!({"spec": {"containers": [{"name": "c"}]}})));
+    let policy = blast_radius_policy("production", &json!({"limits": {"maxPods": 1}}));
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill", "namespace": "shop"},
         "spec": {"action": "pod-kill", "mode": "all", "selector": {"namespaces": ["shop"]}}});
-    let inventory = Inventory::from_objects(&[pod("a"), pod("b")], Origin::Recorded);
-    let policies = PolicySet::compile(&[object(policy), object(exemption())]).unwrap();
+    let inventory = World::new(pods).inventory();
+    let policies = World::new([policy, exemption()]).policies();
     let request = Request::create(object(chaos), User::named("engineer"));
     let verdict = judge(&inventory, &policies, &request, now());
     assert_ne!(verdict.decision, Decision::Deny, "{}", verdict.explain());
@@ -130,10 +124,10 @@ async fn failed_status_write_is_retried() {
     let api = api();
     let uses = start_counter(&api);
     let (request, verdict) = kill();
-    api.set_unresponsive(true);
+    let unresponsive = api.on(|_| true, Action::Hang);
     uses.count(&request, &verdict, now());
     tokio::time::sleep(Duration::from_mins(1)).await;
     uses.count(&request, &verdict, now());
-    api.set_unresponsive(false);
+    unresponsive.remove();
     wait_for_uses(&api, 2).await;
 }

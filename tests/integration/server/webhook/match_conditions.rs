@@ -19,7 +19,7 @@ use firebreak::server::manifests::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use crate::quick::guard::judge::recorded_traffic::recorded;
+use crate::support::examples::recorded_requests;
 use crate::support::source::sources;
 
 const ENGINEER: &str = "engineer";
@@ -34,7 +34,7 @@ fn conditions_filter_only_requests_allowed_without_lookup() {
     let mut delivered = 0;
     let mut generated = 0;
     let synthetic = generated_requests(|_| true).inspect(|_| generated += 1);
-    for (description, request) in recorded().into_iter().chain(synthetic) {
+    for (description, request) in recorded_requests().into_iter().chain(synthetic) {
         let matching: Vec<&WebhookEntry> =
             ENTRIES.iter().filter(|it| matches(it, &request)).collect();
         if matching.is_empty() {
@@ -79,7 +79,7 @@ fn conditions_filter_only_requests_allowed_without_lookup() {
 #[test]
 fn every_recorded_injection_reaches_the_webhook() {
     let mut injections = 0;
-    for (file, request) in recorded() {
+    for (file, request) in recorded_requests() {
         let injects =
             !is_allowed_without_lookup(&request) && request.operation != Operation::Delete;
         let guarded = of_kind(&request.target.group, &request.target.kind)
@@ -116,7 +116,7 @@ fn terminating_objects_are_not_blocked_when_webhook_is_down() {
 fn filtered_pod_deletions_would_be_allowed_without_lookup() {
     let mut decisive = BTreeSet::new();
     let mut delivered = 0;
-    for (description, request) in recorded().into_iter().chain(removals()) {
+    for (description, request) in recorded_requests().into_iter().chain(removals()) {
         let plural = if request.subresource.is_empty() { "pods" } else { "pods/eviction" };
         let pod = request.target.kind == "Pod" || request.target.kind == "Eviction";
         let removal =

@@ -7,13 +7,12 @@ use axum::body::Body;
 use axum::http::{Request, StatusCode};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use firebreak::base::object::Object;
 use firebreak::chaos::Accounts;
 use firebreak::cluster::k8s::backup::Injector;
 use firebreak::cluster::k8s::backup_cache::BackupCache;
 use firebreak::cluster::k8s::view::{View, ViewSource};
 use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{ClusterCache, Inventory};
+use firebreak::model::inventory::Inventory;
 use firebreak::server::webhook::handlers::{
     MutatingWebhook, ValidatingWebhook, mutate_router, validate_router,
 };
@@ -21,12 +20,15 @@ use http_body_util::BodyExt as _;
 use serde_json::{Value, json};
 use tower::ServiceExt as _;
 
-use crate::quick::backup::spec::schema;
-use crate::support::fake_api::FakeApi;
+use crate::support::fake_api::{Action, FakeApi};
+use crate::support::injection::schema_from_lines;
+use crate::support::objects::{namespace, resource};
+use crate::support::world::World;
 
-const NAMESPACE: &str = "/api/v1/namespaces";
+const NAMESPACE: &str = "/api/v1/namespaces/shop";
 const SECRET: &str = "/api/v1/namespaces/shop/secrets/percona-backup-minio-credentials";
-const CRDS: &str = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+const CRD: &str =
+    "/apis/apiextensions.k8s.io/v1/customresourcedefinitions/perconaxtradbclusters.pxc.percona.com";
 
 const SCHEMA: &str = "spec.backup.image: string
 spec.backup.allowParallel: boolean
@@ -75,30 +77,26 @@ fn defaults(name: &str) -> Value {
 }
 
 fn backup_cache(objects: &[Value]) -> Arc<BackupCache> {
-    let mut cluster = ClusterCache::default();
-    for object in objects {
-        cluster.put(Object::new(object.clone()).unwrap());
-    }
-    Arc::new(BackupCache::from_cluster(&cluster))
+    Arc::new(BackupCache::from_cluster(&World::new(objects.to_vec()).cache()))
 }
 
-fn crd_list(schema: &Value) -> Value {
-    json!({"items": [{"metadata": {"resourceVersion": schema.to_string().len().to_string()},
-        "spec": {"versions": [
-            {"name": "v1", "served": true, "schema": {"openAPIV3Schema": schema}}]}}]})
+fn crd(schema: &Value) -> Value {
+    let version = json!({"name": "v1", "served": true, "schema": {"openAPIV3Schema": schema}});
+    let name = "perconaxtradbclusters.pxc.percona.com";
+    resource(
+        "apiextensions.k8s.io/v1",
+        "CustomResourceDefinition",
+        name,
+        &json!({"spec": {"versions": [version]}}),
+    )
 }
 
 /// Returns an API server with everything that a PerconaXtraDBCluster in namespace `shop` needs.
 fn api() -> FakeApi {
-    let api = FakeApi::default();
-    let shop = json!({"items": [{"metadata": {"name": "shop"}}]});
     let keys = json!({"f:AWS_ACCESS_KEY_ID": {}, "f:AWS_SECRET_ACCESS_KEY": {}});
-    let secret = json!({"metadata": {"name": "keys", "managedFields": [
-        {"manager": "kubectl", "fieldsV1": {"f:data": keys}}]}});
-    api.put(NAMESPACE, Some(shop));
-    api.put(SECRET, Some(secret));
-    api.put(CRDS, Some(crd_list(&schema(SCHEMA).unwrap())));
-    api
+    let fields = json!({"metadata": {"managedFields": [{"manager": "kubectl", "fieldsV1": {"f:data": keys}}]}});
+    let secret = resource("v1", "Secret", "shop/percona-backup-minio-credentials", &fields);
+    FakeApi::new(&World::new([namespace("shop"), secret, crd(&schema_from_lines(SCHEMA).unwrap())]))
 }
 
 fn review(operation: &str, object: &Value) -> Value {
@@ -198,7 +196,7 @@ async fn backup_path_is_new_for_each_creation_and_constant_in_dry_runs() {
 async fn storage_secret_is_read_with_either_list_or_get() {
     for forbidden in [SECRET, "/api/v1/namespaces/shop/secrets"] {
         let api = api();
-        api.forbid(forbidden);
+        api.forbid(move |request| request.path() == forbidden);
         let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
         let response = create_database(&webhook).await;
         assert!(response["patch"].is_string(), "{forbidden}: {response}");
@@ -209,13 +207,13 @@ async fn storage_secret_is_read_with_either_list_or_get() {
 async fn missing_dependency_yields_warning_and_no_patch() {
     let without = |path: &str| {
         let api = api();
-        api.put(path, None);
+        api.remove(path).unwrap();
         mutating_webhook(&api, &backup_cache(&[defaults("default")]))
     };
     let response = create_database(&without(SECRET)).await;
     assert!(warning(&response).contains("does not exist"), "{response}");
     assert!(response["auditAnnotations"]["left"].as_str().unwrap().starts_with("Secret: "));
-    let response = create_database(&without(CRDS)).await;
+    let response = create_database(&without(CRD)).await;
     assert!(warning(&response).contains("the CRD schema of PerconaXtraDBCluster is unavailable"));
     let response = create_database(&without(NAMESPACE)).await;
     assert!(warning(&response).contains("namespace \"shop\" is unknown"), "{response}");
@@ -230,13 +228,13 @@ async fn missing_dependency_yields_warning_and_no_patch() {
 async fn unresponsive_api_server_does_not_block_database() {
     let api = api();
     let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
-    api.set_unresponsive(true);
+    let unresponsive = api.on(|_| true, Action::Hang);
     let started = tokio::time::Instant::now();
     let response = create_database(&webhook).await;
     assert!(warning(&response).contains("timed out"), "{response}");
     assert!(warning(&response).contains("firebreak plan --backup"), "{response}");
     assert!(started.elapsed().as_millis() <= 2100, "{:?}", started.elapsed());
-    api.set_unresponsive(false);
+    unresponsive.remove();
     patch(&create_database(&webhook).await);
 }
 
@@ -244,10 +242,10 @@ async fn unresponsive_api_server_does_not_block_database() {
 async fn changed_crd_schema_is_reloaded() {
     let api = api();
     let webhook = mutating_webhook(&api, &backup_cache(&[defaults("default")]));
-    let other = schema("spec.pxc.size: integer").unwrap();
-    api.put(CRDS, Some(crd_list(&other)));
+    let other = schema_from_lines("spec.pxc.size: integer").unwrap();
+    api.put(crd(&other));
     assert!(warning(&create_database(&webhook).await).contains("not in the CRD schema"));
-    api.put(CRDS, Some(crd_list(&schema(SCHEMA).unwrap())));
+    api.put(crd(&schema_from_lines(SCHEMA).unwrap()));
     patch(&create_database(&webhook).await);
 }
 
@@ -350,7 +348,7 @@ async fn slow_api_server_leaves_the_cached_namespace_and_the_last_schema() {
     defaults["spec"]["missingSecret"] = json!("Inject");
     let webhook = mutating_webhook(&api, &backup_cache(&[defaults, namespace]));
     let prompt = patch(&create_database(&webhook).await);
-    api.set_unresponsive(true);
+    api.on(|_| true, Action::Hang);
     let slow = patch(&create_database(&webhook).await);
     assert_eq!(json!(slow)[0]["path"], json!(prompt)[0]["path"]);
     assert!(json!(slow).to_string().contains("percona-backups"));

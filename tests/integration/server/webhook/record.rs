@@ -30,12 +30,12 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use crate::docs::report::assert_documented;
-use crate::quick::guard::judge::spec::objects;
-use crate::quick::model::inventory::facts::example_world;
 use crate::server::webhook::validating::send;
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::examples::{example_objects, recorded_requests};
 use crate::support::shop::assert_output;
 use crate::support::source::{root, source};
+use crate::support::world::World;
 
 /// Directory of the recorded reviews that the documentation shows.
 const DOCUMENTED_REVIEWS: &str = "docs/examples/recordings";
@@ -101,7 +101,7 @@ fn example_reviews() -> Vec<Value> {
 
 /// Returns the recorded traffic of the chaos tools.
 fn traffic() -> Vec<Value> {
-    let files = crate::quick::guard::judge::recorded_traffic::recorded().into_iter();
+    let files = recorded_requests().into_iter();
     files
         .map(|(file, _)| serde_json::from_str(&fs::read_to_string(file).unwrap()).unwrap())
         .collect()
@@ -133,7 +133,7 @@ fn replay(arguments: &[&str]) -> CommandOutput {
 
 #[tokio::test]
 async fn replay_reproduces_every_response_exactly() {
-    let worlds = [(example_world(), example_reviews()), (pxc(), traffic())];
+    let worlds = [(example_objects(), example_reviews()), (pxc(), traffic())];
     for (world, reviews) in worlds {
         let dir = TempDir::with(&[]);
         let recording = recording_in(&dir.path().join("reviews"));
@@ -159,7 +159,7 @@ async fn denial_by_a_profile_and_its_resource_is_replayed() {
             "leader": {"expression": "pod.name == resource.status.leader"}}});
     let resource = json!({"apiVersion": "example.com/v1", "kind": "Tally",
         "metadata": {"name": "ledger", "namespace": "shop"}, "status": {"leader": "ledger-2"}});
-    let mut world = objects(&source("docs/examples/profiles/pods.yaml").text, "pods.yaml");
+    let mut world = World::from_yaml(&source("docs/examples/profiles/pods.yaml").text).to_objects();
     world.extend([profile, resource].map(|it| Object::new(it).unwrap()));
     let kill = |pod: &str| {
         let mut review = denied_review();
@@ -190,7 +190,7 @@ async fn denial_by_a_profile_and_its_resource_is_replayed() {
 #[tokio::test]
 async fn replay_reproduces_denial_caused_by_stale_policies() {
     let mut cluster = ClusterCache::recording();
-    let world = example_world().into_iter();
+    let world = example_objects().into_iter();
     for object in world.filter(|it| it.reference().group != "firebreak.dev") {
         cluster.put(object);
     }
@@ -213,7 +213,7 @@ async fn replay_reproduces_denial_caused_by_stale_policies() {
 async fn recorded_denial_converts_to_passing_test_case() {
     let dir = TempDir::with(&[]);
     let recording = recording_in(&dir.path().join("reviews"));
-    record_all(example_world(), example_reviews(), &recording).await;
+    record_all(example_objects(), example_reviews(), &recording).await;
     let recordings = read_recordings(&recording.folder);
     let denied = recordings.iter().filter(|it| it.review["response"]["allowed"] == false);
     let mut cases = 0;
@@ -236,7 +236,7 @@ async fn recorded_denial_converts_to_passing_test_case() {
 #[tokio::test]
 async fn recording_includes_other_reservations() {
     let dir = TempDir::with(&[]);
-    let view = view(example_world());
+    let view = view(example_objects());
     let chaos = |name: &str| {
         Object::new(json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
             "metadata": {"name": name, "namespace": "percona"},
@@ -273,7 +273,7 @@ async fn replay_with_other_policies_reports_differences() {
     )]);
     let review = denied_review();
     send_and_record(
-        &view(example_world()),
+        &view(example_objects()),
         &recording_in(&dir.path().join("reviews")),
         &review,
         examples::now(),
@@ -333,7 +333,7 @@ fn file_sizes(dir: &Path) -> Vec<u64> {
 #[tokio::test]
 async fn oldest_recordings_and_partial_files_are_removed() {
     let dir = TempDir::with(&[("half.part", "{\"version\": ")]);
-    let view = view(example_world());
+    let view = view(example_objects());
     let mut recording = recording_in(dir.path());
     let mut now = examples::now();
     for round in 0..8 {
@@ -369,7 +369,7 @@ async fn write_failure_does_not_block_responses_and_recording_resumes() {
     let task = tokio::spawn(task);
     let guard = Arc::new(ValidatingWebhook {
         recorder: Some(recorder),
-        ..ValidatingWebhook::new(Arc::new(view(example_world())), Arc::new(examples::now))
+        ..ValidatingWebhook::new(Arc::new(view(example_objects())), Arc::new(examples::now))
     });
     let (_, body) = send(Arc::clone(&guard), denied_review().to_string()).await;
     assert!(body.contains("\"allowed\":false"), "{body}");
@@ -408,7 +408,7 @@ async fn pseudonymized_recording_leaks_no_names_and_keeps_decision() {
     let dirs = [TempDir::with(&[]), TempDir::with(&[])];
     let plain = recording_in(dirs[0].path());
     let hashed = RecordingConfig { hashed: true, ..recording_in(dirs[1].path()) };
-    let view = view(example_world());
+    let view = view(example_objects());
     for (number, mut review) in example_reviews().into_iter().enumerate() {
         review["request"]["uid"] = format!("review-{number}").into();
         send_and_record(&view, &plain, &review, examples::now()).await;
@@ -445,7 +445,7 @@ async fn documented_reviews_exist() {
     let documented_dir = root().join(DOCUMENTED_REVIEWS);
     if std::env::var_os("UPDATE").is_some() {
         let _ = fs::remove_dir_all(&documented_dir);
-        let view = view(example_world());
+        let view = view(example_objects());
         let mut one = denied_review();
         one["request"]["uid"] = "b7a0d7f2".into();
         one["request"]["name"] = "kill-one".into();

@@ -14,7 +14,6 @@ use firebreak::cluster::k8s::view::View;
 use firebreak::cluster::telemetry::metrics::metrics;
 use firebreak::guard::judge::{Decision, Verdict, judge};
 use firebreak::guard::ledger::{Ledger, Reservation, State, TENTATIVE_TIMEOUT, pod_health, settle};
-use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin, find_live};
 use firebreak::server::controller::ledger::run;
 use firebreak::server::webhook::reservations::{JudgedRequest, Ledgers};
@@ -24,6 +23,8 @@ use serde_json::{Value, json};
 
 use crate::cluster::metrics::metric_value;
 use crate::support::fake_api::FakeApi;
+use crate::support::objects::{blast_radius_policy, object};
+use crate::support::world::World;
 
 /// Number of pods in the StatefulSet. `MIN_HEALTHY` of them must stay healthy.
 const PODS: usize = 6;
@@ -33,10 +34,6 @@ const LIMIT: usize = PODS - MIN_HEALTHY;
 
 fn now() -> Timestamp {
     "2026-10-01T10:00:00Z".parse().unwrap()
-}
-
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
 }
 
 /// Returns an inventory with the given extra objects and a StatefulSet whose first `ready` pods are
@@ -58,19 +55,12 @@ fn inventory(ready: usize, chaos: &[Object]) -> Arc<Inventory> {
             "template": {"metadata": {"labels": labels}, "spec": {"containers": []}}}});
     let mut objects: Vec<Object> = (0..PODS).map(pod).collect();
     objects.push(object(set));
-    objects.extend(chaos.iter().cloned());
-    let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = find_live(&objects, &inventory);
-    Arc::new(inventory.with_live(live))
+    Arc::new(World::from_objects(objects.iter().chain(chaos)).live_inventory())
 }
 
 fn view(ready: usize, chaos: &[Object]) -> View {
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"minHealthy": MIN_HEALTHY}}});
-    View {
-        inventory: inventory(ready, chaos),
-        policies: Arc::new(PolicySet::compile(&[object(policy)]).unwrap()),
-    }
+    let policy = blast_radius_policy("p", &json!({"limits": {"minHealthy": MIN_HEALTHY}}));
+    View { inventory: inventory(ready, chaos), policies: Arc::new(World::new([policy]).policies()) }
 }
 
 /// Returns a `pod-failure` PodChaos that targets any one pod.
@@ -344,15 +334,9 @@ async fn unavailable_ledger_denies_request_that_needs_reservation() {
 
 #[tokio::test]
 async fn missing_ledger_crd_is_reported_with_the_fix() {
-    // The API server returns this response for any unknown path.
-    let unknown = tower::service_fn(|_: http::Request<kube::client::Body>| {
-        let body = json!({"kind": "Status", "status": "Failure", "message": "404 page not found",
-            "reason": "NotFound", "code": 404});
-        let mut response = http::Response::new(axum::body::Body::from(body.to_string()));
-        *response.status_mut() = http::StatusCode::NOT_FOUND;
-        std::future::ready(Ok::<_, std::convert::Infallible>(response))
-    });
-    let store = KubeLedgerStore::new(kube::Client::new(unknown, "default"), "firebreak");
+    let api = FakeApi::default();
+    api.configure(|settings| settings.only_served_kinds = true);
+    let store = KubeLedgerStore::new(api.client(), "firebreak");
     let ledgers = Ledgers::new(Arc::new(store));
     let verdict = admit(&ledgers, &view(PODS, &[]), &create("a", "a"), now()).await;
     assert_eq!(first_reason(&verdict), "ReservationFailed");
@@ -374,8 +358,7 @@ async fn corrupt_ledger_does_not_hide_other_ledgers() {
         let ledger = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastLedger",
             "metadata": {"name": name, "namespace": "firebreak"},
             "spec": {"of": "StatefulSet shop/web", "reservations": [reservation]}});
-        let collection = "/apis/firebreak.dev/v1alpha1/namespaces/firebreak/blastledgers";
-        api.put(&format!("{collection}/{name}"), Some(ledger));
+        api.put(ledger);
     }
     let all = KubeLedgerStore::new(api.client(), "firebreak").all().await;
     let names: Vec<String> = all.unwrap().into_iter().map(|(name, _)| name).collect();
@@ -611,12 +594,8 @@ async fn update_counts_in_addition_to_old_object_until_observed() {
 async fn step_inherits_deadline_of_reserved_but_unobserved_workflow() {
     let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"maxDuration": "10m"}}});
-    let view = View {
-        policies: Arc::new(PolicySet::compile(&[object(policy)]).unwrap()),
-        ..view(PODS, &[])
-    };
+    let policy = blast_radius_policy("p", &json!({"limits": {"maxDuration": "10m"}}));
+    let view = View { policies: Arc::new(World::new([policy]).policies()), ..view(PODS, &[]) };
     let mut step = chaos("fail-x7k2p", "s").value().clone();
     step["metadata"]["labels"] = json!({"chaos-mesh.org/workflow": "drill"});
     step["spec"].as_object_mut().unwrap().remove("duration");
@@ -651,12 +630,8 @@ async fn step_inherits_deadline_of_reserved_but_unobserved_workflow() {
 async fn pod_is_attributed_to_reserved_but_unobserved_job() {
     let store = Arc::new(MemoryStore::default());
     let ledgers = Ledgers::new(store.clone());
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"maxConcurrent": 1}}});
-    let view = View {
-        policies: Arc::new(PolicySet::compile(&[object(policy)]).unwrap()),
-        ..view(PODS, &[])
-    };
+    let policy = blast_radius_policy("p", &json!({"limits": {"maxConcurrent": 1}}));
+    let view = View { policies: Arc::new(World::new([policy]).policies()), ..view(PODS, &[]) };
     let labels = json!({"chaos-experiment": "clean"});
     let container = json!({"name": "a", "image": "kubectl",
         "command": ["sh", "-c", "kubectl delete pod ledger-0"]});
@@ -704,11 +679,10 @@ fn shared_pdb_view() -> View {
     objects.push(object(json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
         "metadata": {"name": "shop", "namespace": "payments"},
         "spec": {"maxUnavailable": 1, "selector": {"matchLabels": {"app": "shop"}}}})));
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"respectBudgets": true}}});
+    let policy = blast_radius_policy("p", &json!({"limits": {"respectBudgets": true}}));
     View {
         inventory: Arc::new(Inventory::from_objects(&objects, Origin::Recorded)),
-        policies: Arc::new(PolicySet::compile(&[object(policy)]).unwrap()),
+        policies: Arc::new(World::new([policy]).policies()),
     }
 }
 
@@ -779,11 +753,10 @@ fn sharded(unready: &[&str], chaos: &[Object]) -> View {
     objects.extend(chaos.iter().cloned());
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let live = find_live(&objects, &inventory);
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"maxDuration": "1h"}}});
+    let policy = blast_radius_policy("p", &json!({"limits": {"maxDuration": "1h"}}));
     View {
         inventory: Arc::new(inventory.with_live(live)),
-        policies: Arc::new(PolicySet::compile(&[object(policy)]).unwrap()),
+        policies: Arc::new(World::new([policy]).policies()),
     }
 }
 

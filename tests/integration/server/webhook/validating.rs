@@ -28,6 +28,8 @@ use tokio::sync::watch;
 use tokio::time::{Instant, sleep};
 use tower::ServiceExt as _;
 
+use crate::support::objects::blast_radius_policy;
+
 pub(crate) fn guard(policies: &str) -> Arc<ValidatingWebhook> {
     let objects = |manifests: Vec<firebreak::cli::inputs::manifest::Manifest>| -> Vec<Object> {
         manifests.into_iter().map(|manifest| manifest.object).collect()
@@ -104,8 +106,7 @@ async fn denial_carries_uid_code_causes_and_fields() {
 #[tokio::test]
 async fn policy_that_selects_nothing_is_admitted_with_a_warning() {
     let warnings = async |namespace: &str| {
-        let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "prod"}, "spec": {"protects": {"namespaces": [namespace]}}});
+        let policy = blast_radius_policy("prod", &json!({"protects": {"namespaces": [namespace]}}));
         let mut body = review("BlastRadiusPolicy", &policy);
         body["request"]["kind"]["group"] = json!("firebreak.dev");
         let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
@@ -332,10 +333,7 @@ async fn slow_body_reduces_time_left_for_the_ledger() {
 #[tokio::test]
 async fn invalid_policy_is_denied_and_valid_policy_is_allowed() {
     let policy = |duration: &str| {
-        let object = json!({
-            "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "ours"}, "spec": {"limits": {"maxDuration": duration}}
-        });
+        let object = blast_radius_policy("ours", &json!({"limits": {"maxDuration": duration}}));
         review("BlastRadiusPolicy", &object).to_string()
     };
     let (_, body) = send(guard(""), policy("10 minutes")).await;

@@ -15,12 +15,13 @@ use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::examples::now;
 use firebreak::guard::judge::{Decision, Verdict, judge};
-use firebreak::model::inventory::{Inventory, Origin, PodId};
+use firebreak::model::inventory::{Inventory, PodId};
 use serde_json::{Value, json};
 
-use crate::quick::guard::blast::worst_case::{cases, seeds};
-use crate::quick::model::inventory::facts::policies;
+use crate::support::examples::default_policies;
+use crate::support::seeds::{cases, seeds};
 use crate::support::upstream;
+use crate::support::world::World;
 use generator::Kind;
 use literal::{Pod, SSD_NODE, select};
 
@@ -76,8 +77,7 @@ fn world() -> Inventory {
     });
     let sets = [set("db", "pg", 3), set("web", "api", 2)];
     let all = nodes.into_iter().chain(namespaces).chain(sets).chain(pods);
-    let objects: Vec<Object> = all.map(|it| Object::new(it).unwrap()).collect();
-    Inventory::from_objects(&objects, Origin::Recorded)
+    World::new(all).inventory()
 }
 
 /// Loads the kinds that can inject faults.
@@ -165,7 +165,7 @@ fn timed(evaluate: impl Fn() -> Verdict) -> (Verdict, Duration) {
 fn verdict_never_underestimates_generated_objects() {
     let kinds = kinds();
     let world = world();
-    let policies = policies();
+    let policies = default_policies();
     assert!(!kinds.is_empty(), "no upstream CRDs found");
     let mut compared = 0;
     let mut hitting = 0;

@@ -15,7 +15,7 @@ use firebreak::guard::policy::{Enforcement, PolicySet, Violation};
 use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
-use crate::quick::guard::judge::spec::objects;
+use crate::support::world::World;
 
 const ALLOWED: [&str; 0] = [];
 
@@ -52,7 +52,7 @@ impl Shop {
             let owner = ["postgresql.cnpg.io/v1", "Cluster", "pg"];
             all.push(pod("pg", number, owner, labels));
         }
-        Self { objects: all, policies: objects(DEFAULT_POLICIES, "default policies") }
+        Self { objects: all, policies: World::from_yaml(DEFAULT_POLICIES).to_objects() }
     }
 
     fn with(mut self, object: Value) -> Self {

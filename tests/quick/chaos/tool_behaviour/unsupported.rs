@@ -11,7 +11,7 @@ use super::{ALLOWED, Shop};
 const DATADOG: &str = "chaos.datadoghq.com/v1beta1";
 const CONTROLLER: &str = "system:serviceaccount:chaos-engineering:chaos-controller";
 
-fn object(api_version: &str, kind: &str) -> Value {
+fn drill_object(api_version: &str, kind: &str) -> Value {
     json!({"apiVersion": api_version, "kind": kind,
         "metadata": {"name": "drill", "namespace": "shop"}, "spec": {"count": "100%"}})
 }
@@ -38,11 +38,11 @@ fn objects_of_unsupported_tools_are_denied() {
         ("chaosmeta.io/v1alpha1", "Experiment"),
         ("khaos.stackzoo.io/v1alpha1", "PodDestroyer"),
     ] {
-        let violation = Shop::new().violation(&object(api_version, kind), "Unresolvable");
+        let violation = Shop::new().violation(&drill_object(api_version, kind), "Unresolvable");
         assert!(violation.message.contains("does not understand"), "{kind}");
         assert!(violation.remedy.contains("Unresolvable, EffectDenied and DurationMissing"));
     }
-    let measurement = object("chaosmeta.io/v1alpha1", "CommonMeasure");
+    let measurement = drill_object("chaosmeta.io/v1alpha1", "CommonMeasure");
     assert_eq!(Shop::new().reasons(&measurement), ALLOWED);
 }
 
@@ -57,13 +57,13 @@ fn exemption_admits_an_object_of_an_unsupported_tool() {
             "from": examples::now().to_string(), "until": until.to_string()}});
     let mut shop = Shop::new();
     shop.policies.push(Object::new(exemption).unwrap());
-    assert_eq!(shop.reasons(&object(DATADOG, "Disruption")), ALLOWED);
-    assert_ne!(shop.reasons(&object(DATADOG, "DisruptionCron")), ALLOWED);
+    assert_eq!(shop.reasons(&drill_object(DATADOG, "Disruption")), ALLOWED);
+    assert_ne!(shop.reasons(&drill_object(DATADOG, "DisruptionCron")), ALLOWED);
 }
 
 #[test]
 fn status_and_finalizer_updates_pass_even_if_the_controller_rewrites_the_spec() {
-    let old = object(DATADOG, "Disruption");
+    let old = drill_object(DATADOG, "Disruption");
     let finalize = |it: &mut Value| {
         it["metadata"]["finalizers"] = json!(["finalizer.chaos.datadoghq.com"]);
         it["spec"]["triggers"] = json!({});
@@ -78,9 +78,9 @@ fn status_and_finalizer_updates_pass_even_if_the_controller_rewrites_the_spec() 
 
 #[test]
 fn stopping_and_deleting_pass() {
-    let cron = object(DATADOG, "DisruptionCron");
+    let cron = drill_object(DATADOG, "DisruptionCron");
     assert!(may_update("engineer", &cron, |it| it["spec"]["paused"] = json!(true)));
-    let experiment = object("chaosmeta.io/v1alpha1", "Experiment");
+    let experiment = drill_object("chaosmeta.io/v1alpha1", "Experiment");
     assert!(may_update("engineer", &experiment, |it| it["spec"]["targetPhase"] = json!("recover")));
     let cron = Object::new(cron).unwrap();
     let deletion = Request {
@@ -94,7 +94,7 @@ fn stopping_and_deleting_pass() {
 
 #[test]
 fn existing_object_does_not_block_other_chaos() {
-    let shop = Shop::new().with(object(DATADOG, "Disruption"));
+    let shop = Shop::new().with(drill_object(DATADOG, "Disruption"));
     let delete = super::blade("pod pod delete", &[("names", "pg-1")]);
     assert_eq!(shop.reasons(&delete), ALLOWED);
 }

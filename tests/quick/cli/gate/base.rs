@@ -3,11 +3,13 @@
 use serde_json::{Value, json};
 
 use super::{
-    DATABASE_FILE, KILL_FILE, NOW, PROJECT, Repository, World, annotated, assert_lacks,
-    assert_output, assert_passes, database, flux, gate, kill, kill_replica, merged, named, object,
-    policy, project, repository, snapshot, with_reason,
+    DATABASE_FILE, KILL_FILE, NOW, PROJECT, Repository, assert_lacks, assert_output, assert_passes,
+    database, flux, gate, in_shop, kill, kill_replica, named, policy, project, repository,
+    snapshot, with_reason,
 };
 use crate::support::command::CommandOutput;
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 const POLICY_FILE: &str = "apps/policy.yaml";
 const NAMESPACE_FILE: &str = "apps/namespace.yaml";
@@ -161,7 +163,7 @@ fn database_that_is_no_longer_recognized_is_a_weakening() {
         "volumeMounts": [{"name": "data", "mountPath": "/var/lib/postgresql/data"}]});
     let spec = json!({"replicas": 4, "selector": {"matchLabels": {"app": "pg"}}, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
         "template": {"metadata": {"labels": {"app": "pg"}}, "spec": {"containers": [container]}}});
-    let server = object("apps/v1", "StatefulSet", "pg", &json!({"spec": spec}));
+    let server = in_shop("apps/v1", "StatefulSet", "pg", &json!({"spec": spec}));
     let repository = repository();
     repository.write(DATABASE_FILE, &server).commit();
     repository.write(DATABASE_FILE, &annotated(server, &json!({"firebreak.dev/database": "none"})));
@@ -292,7 +294,7 @@ fn branch_is_not_blamed_for_what_its_base_gained() {
     repository.write("apps/sales.yaml", &database("sales"));
     repository.write(POLICY_FILE, &policy(&json!({"limits": {"maxPods": 1}}))).commit();
     repository.git(&["checkout", "--quiet", "feature"]);
-    repository.write("apps/more.yaml", &object("v1", "ConfigMap", "more", &json!({}))).commit();
+    repository.write("apps/more.yaml", &in_shop("v1", "ConfigMap", "more", &json!({}))).commit();
     let gate = || repository.0.run(&["check", "--base=target"]);
     assert_output(&gate(), 0, &["this branch is behind target", "passed"]);
     assert_output(&repository.0.run(&["review", "--from=target"]), 0, &["target to .: 1 compared"]);

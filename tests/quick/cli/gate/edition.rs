@@ -3,10 +3,10 @@
 use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
-use super::{
-    PROJECT, World, assert_output, check, kill, kill_replica, merged, object, policy, repository,
-};
-use crate::quick::guard::deletion::world::{assert_allowed, assert_denied, by, request};
+use super::{PROJECT, assert_output, check, in_shop, kill, kill_replica, policy, repository};
+use crate::guard::deletion::world::{assert_allowed, assert_denied, by, request};
+use crate::support::objects::merged;
+use crate::support::world::World;
 
 fn world(instances: usize, spec: &Value) -> World {
     World::cnpg(instances).without("BlastRadiusPolicy", "").and(policy(spec))
@@ -17,7 +17,7 @@ fn short() -> Value {
 }
 
 fn eviction(pod: &str, user: &str) -> Value {
-    let eviction = object("policy/v1", "Eviction", pod, &json!({}));
+    let eviction = in_shop("policy/v1", "Eviction", pod, &json!({}));
     let target = json!({"name": pod, "subResource": "eviction", "resource": {"group": "", "version": "v1", "resource": "pods"}});
     by(user, merged(request("CREATE", &Value::Null, &eviction), &target))
 }

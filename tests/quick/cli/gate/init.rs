@@ -3,9 +3,10 @@
 use serde_json::json;
 
 use super::{
-    DATABASE_FILE, KILL_FILE, PROJECT, Repository, annotated, assert_lacks, assert_output,
-    assert_passes, check, database, flux, gate, kill, policy, repository,
+    DATABASE_FILE, KILL_FILE, PROJECT, Repository, assert_lacks, assert_output, assert_passes,
+    check, database, flux, gate, kill, policy, repository,
 };
+use crate::support::objects::annotated;
 use crate::support::source::source;
 
 const DRAFT: &str = "firebreak/policies.yaml";

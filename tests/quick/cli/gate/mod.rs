@@ -10,10 +10,12 @@ mod unjudged;
 
 use serde_json::{Value, json};
 
-use crate::quick::guard::deletion::commits::{DATABASE_FILE, Repository, database, flux};
-use crate::quick::guard::deletion::world::{NOW, World, annotated, merged, object, policy};
+use crate::guard::deletion::commits::{DATABASE_FILE, Repository, database, flux};
+use crate::guard::deletion::world::{NOW, in_shop, policy};
 use crate::support::command::CommandOutput;
+use crate::support::objects::{annotated, list_of, merged};
 use crate::support::shop::assert_output;
+use crate::support::world::World;
 
 const PROJECT: &str = ".firebreak.yaml";
 const KILL_FILE: &str = "apps/kill.yaml";
@@ -41,7 +43,7 @@ fn check(repository: &Repository, flags: &[&str]) -> CommandOutput {
 fn kill(settings: &Value) -> Value {
     let selector = json!({"labelSelectors": {"cnpg.io/cluster": "orders"}});
     let spec = merged(json!({"action": "pod-kill", "mode": "all", "selector": selector}), settings);
-    object("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &json!({"spec": spec}))
+    in_shop("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &json!({"spec": spec}))
 }
 
 fn kill_replica() -> Value {
@@ -60,9 +62,9 @@ fn with_reason(object: Value, reason: &str) -> Value {
 
 /// Returns the snapshot of a world, with these policies in the place of its own.
 fn snapshot(world: World, policies: &[Value]) -> Value {
-    let mut items = world.without("BlastRadiusPolicy", "").0;
+    let mut items = world.without("BlastRadiusPolicy", "").objects;
     items.extend_from_slice(policies);
-    json!({"apiVersion": "v1", "kind": "List", "items": items})
+    list_of(&items)
 }
 
 #[track_caller]

@@ -3,10 +3,12 @@
 use serde_json::{Value, json};
 
 use super::{
-    DATABASE_FILE, KILL_FILE, NOW, PROJECT, Repository, World, annotated, assert_lacks,
-    assert_output, assert_passes, check, database, flux, gate, kill, kill_replica, merged, named,
-    object, project, repository, snapshot, with_reason,
+    DATABASE_FILE, KILL_FILE, NOW, PROJECT, Repository, assert_lacks, assert_output, assert_passes,
+    check, database, flux, gate, in_shop, kill, kill_replica, named, project, repository, snapshot,
+    with_reason,
 };
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 const SYNC_FILE: &str = "clusters/sync.yaml";
 
@@ -18,7 +20,7 @@ fn exemption(settings: &Value) -> Value {
 
 fn argo(settings: &Value) -> Value {
     let spec = json!({"source": {"path": "apps"}, "destination": {"name": "in-cluster"}, "syncPolicy": {"automated": {"prune": true}}});
-    object("argoproj.io/v1alpha1", "Application", "apps", &json!({"spec": merged(spec, settings)}))
+    in_shop("argoproj.io/v1alpha1", "Application", "apps", &json!({"spec": merged(spec, settings)}))
 }
 
 fn deployed_by(deployer: &Value) -> Repository {

@@ -8,9 +8,11 @@ use firebreak::cluster::k8s::view::View;
 use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
-use super::{Repository, World, kill, merged, named, object};
-use crate::quick::guard::blast::worst_case::{cases, seeds};
-use crate::quick::guard::deletion::world::{by, deletion, judge, request};
+use super::{Repository, in_shop, kill, named};
+use crate::guard::deletion::world::{by, deletion, judge, request};
+use crate::support::objects::merged;
+use crate::support::seeds::{cases, seeds};
+use crate::support::world::World;
 
 const EDITS_OF_EACH_BASE: usize = 6;
 
@@ -121,7 +123,7 @@ fn edit(random: &mut Rng, settings: &[(&str, Value, bool)], specs: &mut Vec<Valu
 fn world() -> World {
     let selector =
         json!({"matchLabels": {"cnpg.io/cluster": "orders", "cnpg.io/instanceRole": "primary"}});
-    let budget = object(
+    let budget = in_shop(
         "policy/v1",
         "PodDisruptionBudget",
         "primary",
@@ -166,7 +168,7 @@ fn requests(world: &World) -> Vec<Value> {
     requests.push(deletion(&world.get("Cluster", "orders")));
     for pod in ["orders-1", "orders-2", "kv-0", "lone-0"] {
         let target = json!({"name": pod, "subResource": "eviction", "resource": {"group": "", "version": "v1", "resource": "pods"}});
-        let eviction = merged(create(&object("policy/v1", "Eviction", pod, &json!({}))), &target);
+        let eviction = merged(create(&in_shop("policy/v1", "Eviction", pod, &json!({}))), &target);
         requests.push(by("system:serviceaccount:karpenter:karpenter", eviction.clone()));
         requests.push(eviction);
     }

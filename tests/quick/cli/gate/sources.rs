@@ -3,9 +3,11 @@
 use serde_json::{Value, json};
 
 use super::{
-    KILL_FILE, PROJECT, Repository, World, assert_lacks, assert_output, assert_passes, check, gate,
-    kill, kill_replica, named, project, repository, snapshot, with_reason,
+    KILL_FILE, PROJECT, Repository, assert_lacks, assert_output, assert_passes, check, gate, kill,
+    kill_replica, named, project, repository, snapshot, with_reason,
 };
+use crate::support::objects::merged;
+use crate::support::world::World;
 
 const POLICY_FILE: &str = "apps/policy.yaml";
 
@@ -168,5 +170,5 @@ fn shown_policy_says_what_postgresql_selects_without_the_edition() {
         check(repository.write(POLICY_FILE, &named("own", spec)), &["--show-policies"])
     };
     assert_output(&shown(&spec), 0, &["postgresql in protects.databases selects only that kind"]);
-    assert!(!shown(&super::merged(spec, &json!({"edition": 2027}))).out.contains("only that kind"));
+    assert!(!shown(&merged(spec, &json!({"edition": 2027}))).out.contains("only that kind"));
 }

@@ -3,10 +3,11 @@
 use serde_json::json;
 
 use super::{
-    DATABASE_FILE, KILL_FILE, PROJECT, World, annotated, assert_lacks, assert_output,
-    assert_passes, check, database, gate, kill, merged, named, object, project, repository,
-    snapshot,
+    DATABASE_FILE, KILL_FILE, PROJECT, assert_lacks, assert_output, assert_passes, check, database,
+    gate, in_shop, kill, named, project, repository, snapshot,
 };
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 const BROKEN: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: [";
 
@@ -18,7 +19,7 @@ fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
     let misspelled = merged(kill(&json!({})), &json!({"apiVersion": "choas-mesh.org/v1alpha1"}));
     let spec = json!({"hypothesis": "It recovers.", "database": {"kind": "Cluster", "name": "sales"}, "native": {"podDelete": {}}});
     let without_target =
-        object("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec}));
+        in_shop("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec}));
     let repository = repository();
     repository.write("cluster.json", &snapshot(World::cnpg(3), &[]));
     for (chaos, flags, cause) in [
@@ -46,7 +47,7 @@ fn advice_does_not_aim_an_experiment_at_replicas_that_do_not_exist() {
     let repository = repository();
     repository.write(
         KILL_FILE,
-        &object("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec})),
+        &in_shop("firebreak.dev/v1alpha1", "SanctionedExperiment", "drill", &json!({"spec": spec})),
     );
     repository.write("cluster.json", &snapshot(World::cnpg(1), &[]));
     let output = check(&repository, &[KILL_FILE, "--world=cluster.json"]);

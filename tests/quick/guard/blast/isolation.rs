@@ -11,6 +11,9 @@ use firebreak::guard::blast::measure;
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
+use crate::support::objects::object;
+use crate::support::seeds::cases;
+
 const MEMBERS: usize = 3;
 
 /// A test pod. The database members come first in `PODS`.
@@ -194,10 +197,6 @@ impl Policy {
     }
 }
 
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
-
 /// Whether the policies allow traffic between `own` and `other`, in the direction that `rules`
 /// selects.
 fn allows(
@@ -287,7 +286,7 @@ fn world(policies: &[Policy]) -> Inventory {
 
 #[test]
 fn network_policy_isolation_matches_brute_force() {
-    let cases = crate::quick::guard::blast::worst_case::cases() / 20;
+    let cases = cases() / 20;
     let mut rng = Rng::with_seed(5);
     let mut isolating = 0;
     for _ in 0..cases {

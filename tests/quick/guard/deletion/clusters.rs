@@ -3,8 +3,9 @@
 use serde_json::{Value, json};
 
 use super::commits::{Repository, database, flux};
-use super::world::{merged, object};
+use super::world::in_shop;
 use crate::support::command::TempDir;
+use crate::support::objects::merged;
 use crate::support::shop::assert_output;
 
 const PROD: &str = "clusters/prod/orders.yaml";
@@ -16,7 +17,7 @@ fn application(cluster: &str, has_finalizer: bool) -> Value {
         Vec::from_iter(has_finalizer.then_some("resources-finalizer.argocd.argoproj.io"));
     let spec = json!({"source": {"path": format!("apps/{cluster}")}});
     let fields = json!({"metadata": {"finalizers": finalizers}, "spec": spec});
-    object("argoproj.io/v1alpha1", "Application", "orders", &fields)
+    in_shop("argoproj.io/v1alpha1", "Application", "orders", &fields)
 }
 
 fn namesakes(prod: &Value, staging: &Value) -> Repository {
@@ -70,7 +71,7 @@ fn check_kill(directories: [&str; 2], kustomizations: &[(&str, &[usize])]) -> Op
     }
     let selector = json!({"labelSelectors": {"cnpg.io/instanceRole": "replica"}});
     let kill = json!({"spec": {"action": "pod-kill", "mode": "one", "selector": selector}});
-    let kill = object("chaos-mesh.org/v1alpha1", "PodChaos", "one", &kill);
+    let kill = in_shop("chaos-mesh.org/v1alpha1", "PodChaos", "one", &kill);
     write(format!("{}/app/kill.yaml", directories[0]), &kill);
     let spec = json!({"protects": {"pods": {"matchLabels": {"cnpg.io/cluster": "users"}}}, "limits": {"protected": true}});
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "users"}, "spec": spec});

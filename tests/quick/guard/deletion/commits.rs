@@ -2,24 +2,26 @@
 
 use serde_json::{Value, json};
 
-use super::world::{CNPG, CONFIRM, NOW, World, annotated, merged, object, policy};
+use super::world::{CNPG, CONFIRM, NOW, in_shop, policy};
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::objects::{annotated, merged};
 use crate::support::shop::assert_output;
+use crate::support::world::World;
 
 pub(crate) const DATABASE_FILE: &str = "apps/orders.yaml";
 const SYNC_FILE: &str = "clusters/sync.yaml";
 
 pub(crate) fn database(name: &str) -> Value {
-    object(CNPG, "Cluster", name, &json!({"spec": {"instances": 2}}))
+    in_shop(CNPG, "Cluster", name, &json!({"spec": {"instances": 2}}))
 }
 
 pub(crate) fn flux(name: &str, spec: &Value) -> Value {
     let spec = merged(json!({"path": format!("./{name}"), "prune": true}), spec);
-    object("kustomize.toolkit.fluxcd.io/v1", "Kustomization", name, &json!({"spec": spec}))
+    in_shop("kustomize.toolkit.fluxcd.io/v1", "Kustomization", name, &json!({"spec": spec}))
 }
 
 fn argo(sync_policy: &Value) -> Value {
-    object(
+    in_shop(
         "argoproj.io/v1alpha1",
         "Application",
         "apps",
@@ -33,7 +35,7 @@ pub(crate) struct Repository(pub(crate) TempDir);
 impl Repository {
     pub(crate) fn with(files: &[(&str, &Value)]) -> Self {
         let guard = policy(&json!({"deletions": {"require": "Backup"}}));
-        let settings = object("v1", "ConfigMap", "settings", &json!({}));
+        let settings = in_shop("v1", "ConfigMap", "settings", &json!({}));
         let repository = Self(TempDir::with(&[]));
         for (name, content) in
             [&[("policy.yaml", &guard), ("apps/settings.yaml", &settings)], files].concat()
@@ -177,7 +179,7 @@ fn removal_from_one_of_two_clusters_is_found() {
     ]);
     assert_output(
         &repository
-            .write("a/orders.yaml", &object("v1", "ConfigMap", "left", &json!({})))
+            .write("a/orders.yaml", &in_shop("v1", "ConfigMap", "left", &json!({})))
             .check(&[]),
         1,
         &["a/orders.yaml:1", "1 denied"],
@@ -189,7 +191,7 @@ fn namespace_and_destructive_update_are_found() {
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
     let retention =
         json!({"spec": {"persistentVolumeClaimRetentionPolicy": {"whenScaled": "Delete"}}});
-    let world = World::new([]).with_stateful_set(
+    let world = World::shop([]).with_stateful_set(
         "db",
         1,
         &json!({"app.kubernetes.io/name": "postgresql"}),
@@ -248,7 +250,7 @@ fn without_a_policy_a_removal_only_warns() {
 fn cluster_supplies_the_backups_and_the_databases_of_remote_charts() {
     let labels = json!({"metadata": {"labels": {"helm.toolkit.fluxcd.io/name": "db", "helm.toolkit.fluxcd.io/namespace": "shop"}}});
     let release = |name| {
-        object(
+        in_shop(
             "helm.toolkit.fluxcd.io/v2",
             "HelmRelease",
             name,
@@ -269,10 +271,7 @@ fn cluster_supplies_the_backups_and_the_databases_of_remote_charts() {
         (without_backup.backed_up("2026-11-21T02:00:00Z", &json!({})), 0),
     ] {
         for repository in [&renamed, &removed] {
-            repository.write(
-                "world.json",
-                &json!({"apiVersion": "v1", "kind": "List", "items": world.0}),
-            );
+            repository.write("world.json", &world.to_list());
             assert_output(&repository.check(&["--world=world.json"]), code, &["2 volumes of 40Gi"]);
         }
     }
@@ -287,8 +286,8 @@ fn removed_release_takes_the_claims_that_its_chart_created() {
         "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "db-data"}}]}});
     let fields =
         json!({"metadata": {"labels": labels}, "spec": {"replicas": 1, "template": template}});
-    let workload = object("apps/v1", "StatefulSet", "db", &fields);
-    let mut world = World::new([workload.clone()]);
+    let workload = in_shop("apps/v1", "StatefulSet", "db", &fields);
+    let mut world = World::shop([workload.clone()]);
     world.add_member("db-0", "db-data", &labels, &workload);
     let denied = "PersistentVolumeClaim shop/db-data is denied";
     for (values, code, expected) in [
@@ -298,12 +297,10 @@ fn removed_release_takes_the_claims_that_its_chart_created() {
         let chart =
             json!({"spec": {"chart": "postgresql", "sourceRef": {"kind": "HelmRepository"}}});
         let spec = json!({"spec": {"chart": chart, "values": values}});
-        let release = object("helm.toolkit.fluxcd.io/v2", "HelmRelease", "db", &spec);
+        let release = in_shop("helm.toolkit.fluxcd.io/v2", "HelmRelease", "db", &spec);
         let repository =
             Repository::with(&[(SYNC_FILE, &flux("apps", &json!({}))), ("apps/db.yaml", &release)]);
-        repository
-            .remove("apps/db.yaml")
-            .write("world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
+        repository.remove("apps/db.yaml").write("world.json", &world.to_list());
         assert_output(&repository.check(&["--world=world.json"]), code, expected);
     }
 }

@@ -3,7 +3,8 @@
 use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
-use super::world::{CONFIRM, NOW, World, assert_denied};
+use super::world::{CONFIRM, NOW, assert_denied};
+use crate::support::world::World;
 
 fn delete_namespace(confirmed_at: &str, rule: &Value) -> Verdict {
     let annotations =
@@ -50,7 +51,7 @@ fn confirmation_left_in_git_does_not_cover_the_successor() {
     );
     assert_ne!(first.delete("Cluster", "orders").decision, Decision::Deny);
     let notice = json!({"metadata": {"annotations": {"firebreak.dev/deletion": "{}"}}, "spec": {"database": {"name": "orders", "uid": "earlier"}}});
-    let successor = first.and(super::world::object(
+    let successor = first.and(super::world::in_shop(
         "firebreak.dev/v1alpha1",
         "RestoreTest",
         "deleted-earlier",

@@ -3,8 +3,9 @@
 use serde_json::{Value, json};
 
 use super::commits::{DATABASE_FILE, Repository, database, flux};
-use super::world::{CNPG, NOW, annotated, merged, object, policy};
+use super::world::{CNPG, NOW, in_shop, policy};
 use crate::support::command::CommandOutput;
+use crate::support::objects::{annotated, merged};
 use crate::support::shop::assert_output;
 
 /// Returns a repository without policies, whose base has this database.
@@ -33,12 +34,12 @@ fn assert_fails_for(output: &CommandOutput, reason: &str) {
 
 fn kill(name: &str, cluster: &str) -> Value {
     let spec = json!({"action": "pod-kill", "mode": "one", "selector": {"labelSelectors": {"cnpg.io/cluster": cluster}}});
-    object("chaos-mesh.org/v1alpha1", "PodChaos", name, &json!({"spec": spec}))
+    in_shop("chaos-mesh.org/v1alpha1", "PodChaos", name, &json!({"spec": spec}))
 }
 
 fn release(spec: &Value) -> Value {
     let chart = json!({"chart": {"spec": {"chart": "postgresql", "sourceRef": {"kind": "HelmRepository", "name": "charts"}}}});
-    object(
+    in_shop(
         "helm.toolkit.fluxcd.io/v2",
         "HelmRelease",
         "orders",
@@ -54,7 +55,7 @@ fn with_store() -> Value {
 }
 
 fn schedule(cron: &str) -> Value {
-    object(
+    in_shop(
         CNPG,
         "ScheduledBackup",
         "orders",
@@ -221,7 +222,7 @@ fn server(path: &str, sub_path: &str) -> Value {
             "volumeMounts": [{"name": "data", "mountPath": path, "subPath": sub_path}]});
     let spec = json!({"selector": {"matchLabels": {"app": "orders"}}, "volumeClaimTemplates": [{"metadata": {"name": "data"}}],
             "template": {"metadata": {"labels": {"app": "orders"}}, "spec": {"containers": [container]}}});
-    object("apps/v1", "StatefulSet", "orders", &json!({"spec": spec}))
+    in_shop("apps/v1", "StatefulSet", "orders", &json!({"spec": spec}))
 }
 
 #[test]
@@ -251,7 +252,7 @@ fn path_of_another_repository_is_not_deployed_from_this_one() {
     repository.write("clusters/data.yaml", &sync).write("data/sales.yaml", &database("sales"));
     for (name, code) in [("shop", 1), ("other", 0)] {
         let spec = json!({"spec": {"url": format!("https://example.com/team/{name}")}});
-        let source = object("source.toolkit.fluxcd.io/v1", "GitRepository", "data", &spec);
+        let source = in_shop("source.toolkit.fluxcd.io/v1", "GitRepository", "data", &spec);
         assert_output(
             &risks(repository.write("clusters/source.yaml", &source)),
             code,
@@ -284,12 +285,12 @@ fn version_that_follows_every_release_fails() {
 #[test]
 fn dump_that_can_no_longer_work_fails() {
     let service =
-        |name| object("v1", "Service", name, &json!({"spec": {"selector": {"app": "orders"}}}));
+        |name| in_shop("v1", "Service", name, &json!({"spec": {"selector": {"app": "orders"}}}));
     let dump = |then: &str, volume: Value| {
         let script = format!("pg_dump -h orders > /backup/all.sql{then}");
         let pod = json!({"containers": [{"name": "dump", "image": "postgres:16", "command": ["sh", "-c", script],
             "volumeMounts": [{"name": "backup", "mountPath": "/backup"}]}], "volumes": [volume]});
-        object(
+        in_shop(
             "batch/v1",
             "CronJob",
             "dump",
@@ -434,7 +435,7 @@ fn change_cannot_exclude_itself() {
 fn change_cannot_narrow_the_paths_around_itself() {
     let repository = repository(&database("orders"));
     let check = || repository.0.run(&["check", "--base=HEAD", "--strict", "--now", NOW]);
-    let unrelated = object("v1", "ConfigMap", "unrelated", &json!({}));
+    let unrelated = in_shop("v1", "ConfigMap", "unrelated", &json!({}));
     repository.write("other/settings.yaml", &unrelated);
     repository.write(".firebreak.yaml", &json!({"paths": ["other", DATABASE_FILE]})).commit();
     repository.write(".firebreak.yaml", &json!({"paths": ["other"]}));
@@ -480,7 +481,7 @@ fn reason_to_uninstall_from_one_cluster_does_not_cover_another() {
     let repository = repository(&database("orders"));
     repository
         .write("clusters/staging.yaml", &flux("staging", &json!({})))
-        .write("staging/settings.yaml", &object("v1", "ConfigMap", "staging", &json!({})))
+        .write("staging/settings.yaml", &in_shop("v1", "ConfigMap", "staging", &json!({})))
         .write("staging/firebreak.yaml", &merged(installation.clone(), &reason))
         .write("apps/firebreak.yaml", &installation)
         .commit();
@@ -573,7 +574,7 @@ fn uninstalling_from_one_cluster_does_not_hide_the_removed_guard_of_another() {
     let repository = repository(&database("orders"));
     repository
         .write("clusters/staging.yaml", &flux("staging", &json!({})))
-        .write("staging/settings.yaml", &object("v1", "ConfigMap", "staging", &json!({})))
+        .write("staging/settings.yaml", &in_shop("v1", "ConfigMap", "staging", &json!({})))
         .write("staging/firebreak.yaml", &with_reason(installation.clone(), "we move"))
         .write("apps/firebreak.yaml", &installation)
         .write("apps/guard.yaml", &webhook_configuration("firebreak-data"))

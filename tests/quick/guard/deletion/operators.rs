@@ -3,9 +3,10 @@
 use serde_json::{Value, json};
 
 use super::world::{
-    CNPG, CONFIRM, World, annotated, assert_allowed, assert_denied, by, crd, deletion, merged,
-    object, orphaning, owned_by,
+    CNPG, CONFIRM, assert_allowed, assert_denied, by, crd, deletion, in_shop, orphaning,
 };
+use crate::support::objects::{annotated, merged, owned_by};
+use crate::support::world::World;
 
 const CLAIM: &str = "PersistentVolumeClaim";
 const PXC: &str = "pxc.percona.com/v1";
@@ -16,7 +17,7 @@ fn finalized(name: &str) -> Value {
 }
 
 fn operated(resource: &Value, set: &str, replicas: usize, labels: &Value) -> World {
-    World::new([resource.clone()]).with_stateful_set(set, replicas, labels, Some(resource))
+    World::shop([resource.clone()]).with_stateful_set(set, replicas, labels, Some(resource))
 }
 
 fn xtradb() -> World {
@@ -24,7 +25,7 @@ fn xtradb() -> World {
         json!({"pxc": {"size": 3}, "backup": {"storages": {"s3": {"s3": {"bucket": "backups"}}}}});
     let labels = json!({"app.kubernetes.io/name": "percona-xtradb-cluster", "app.kubernetes.io/instance": "db",
         "app.kubernetes.io/component": "pxc", "app.kubernetes.io/managed-by": "percona-xtradb-cluster-operator"});
-    let resource = object(
+    let resource = in_shop(
         PXC,
         "PerconaXtraDBCluster",
         "db",
@@ -36,19 +37,24 @@ fn xtradb() -> World {
 fn xtradb_backup(name: &str, time: &str) -> Value {
     let fields = json!({"spec": {"pxcCluster": "db", "storageName": "s3"}, "status": {"state": "Succeeded", "completed": time}});
     merged(
-        object(PXC, "PerconaXtraDBClusterBackup", name, &fields),
+        in_shop(PXC, "PerconaXtraDBClusterBackup", name, &fields),
         &finalized("percona.com/delete-backup"),
     )
 }
 
 fn mariadb() -> World {
     let labels = json!({"app.kubernetes.io/name": "mariadb", "app.kubernetes.io/instance": "db"});
-    operated(&object(MARIADB, "MariaDB", "db", &json!({"spec": {"replicas": 1}})), "db", 1, &labels)
+    operated(
+        &in_shop(MARIADB, "MariaDB", "db", &json!({"spec": {"replicas": 1}})),
+        "db",
+        1,
+        &labels,
+    )
 }
 
 fn crunchy() -> World {
     let spec = json!({"instances": [{"name": "one"}], "backups": {"pgbackrest": {"repos": [{"name": "repo1", "volume": {}}]}}});
-    let cluster = object(
+    let cluster = in_shop(
         "postgres-operator.crunchydata.com/v1beta1",
         "PostgresCluster",
         "db",
@@ -57,7 +63,7 @@ fn crunchy() -> World {
     let label = |key: &str| format!("postgres-operator.crunchydata.com/{key}");
     let labels = json!({label("cluster"): "db", label("instance-set"): "one", label("instance"): "db-one-abcd",
         label("data"): "postgres", label("role"): "master"});
-    let mut world = World::new([cluster.clone(), object("v1", CLAIM, "db-repo1", &json!({}))]);
+    let mut world = World::shop([cluster.clone(), in_shop("v1", CLAIM, "db-repo1", &json!({}))]);
     world.add_member("db-one-abcd-0", "db-one-abcd-pgdata", &labels, &cluster);
     world.with(CLAIM, "db", &owned_by(&cluster))
 }
@@ -100,8 +106,8 @@ fn latest_volume_snapshot_is_guarded_unless_its_class_retains_it() {
     let fields = json!({"spec": {"source": {"persistentVolumeClaimName": "data-db-0"}, "volumeSnapshotClassName": "disks"},
         "status": {"readyToUse": true, "creationTime": "2026-11-21T02:00:00Z"}});
     let class = json!({"apiVersion": "snapshot.storage.k8s.io/v1", "kind": "VolumeSnapshotClass", "metadata": {"name": "disks"}, "deletionPolicy": "Delete"});
-    let world = World::new([
-        object("snapshot.storage.k8s.io/v1", "VolumeSnapshot", "nightly", &fields),
+    let world = World::shop([
+        in_shop("snapshot.storage.k8s.io/v1", "VolumeSnapshot", "nightly", &fields),
         class,
     ])
     .with_stateful_set("db", 1, &json!({"app.kubernetes.io/name": "postgresql"}), None);
@@ -127,7 +133,7 @@ fn latest_volume_snapshot_is_guarded_unless_its_class_retains_it() {
 #[test]
 fn restore_in_place_needs_a_backup_or_a_confirmation() {
     let restore = |name| {
-        object(PXC, "PerconaXtraDBClusterRestore", "back", &json!({"spec": {"pxcCluster": name}}))
+        in_shop(PXC, "PerconaXtraDBClusterRestore", "back", &json!({"spec": {"pxcCluster": name}}))
     };
     assert_denied(
         &xtradb().create(&restore("db")),
@@ -181,8 +187,8 @@ fn crunchy_deletes_a_renamed_instance_set_and_a_removed_repository() {
 fn zalando_deletes_claims_that_it_does_not_own() {
     let labels = json!({"application": "spilo", "cluster-name": "db", "spilo-role": "master"});
     let resource =
-        object("acid.zalan.do/v1", "postgresql", "db", &json!({"spec": {"numberOfInstances": 1}}));
-    let world = World::new([resource.clone()]).with_stateful_set("db", 1, &labels, None);
+        in_shop("acid.zalan.do/v1", "postgresql", "db", &json!({"spec": {"numberOfInstances": 1}}));
+    let world = World::shop([resource.clone()]).with_stateful_set("db", 1, &labels, None);
     assert_denied(&world.judge(&orphaning(deletion(&resource))), "data-db-0");
     let to_zero = json!({"spec": {"numberOfInstances": 0}});
     assert_allowed(&world.update("postgresql", "db", &to_zero));
@@ -206,7 +212,7 @@ fn mariadb_follows_its_retention_policy() {
 #[test]
 fn object_that_drops_a_database_is_judged_by_each_operators_default() {
     let of_mariadb =
-        object(MARIADB, "Database", "sales", &json!({"spec": {"mariaDbRef": {"name": "db"}}}));
+        in_shop(MARIADB, "Database", "sales", &json!({"spec": {"mariaDbRef": {"name": "db"}}}));
     assert_denied(
         &mariadb().judge(&deletion(&of_mariadb)),
         "drops the database \"sales\" in MariaDB shop/db",
@@ -217,7 +223,7 @@ fn object_that_drops_a_database_is_judged_by_each_operators_default() {
     );
     assert_denied(&mariadb().judge(&deletion(&crd("k8s.mariadb.com", "Database"))), "drops");
 
-    let of_cnpg = object(
+    let of_cnpg = in_shop(
         CNPG,
         "Database",
         "one",
@@ -240,7 +246,7 @@ fn object_that_drops_a_database_is_judged_by_each_operators_default() {
 
 #[test]
 fn resource_of_another_operator_may_delete_its_volumes_unless_it_says_otherwise() {
-    let resource = object("example.com/v1", "Store", "db", &json!({"spec": {}}));
+    let resource = in_shop("example.com/v1", "Store", "db", &json!({"spec": {}}));
     let world = operated(&resource, "db", 1, &json!({"app.kubernetes.io/name": "postgresql"}));
     assert_denied(
         &world.delete("Store", "db"),
@@ -258,7 +264,7 @@ fn resource_of_another_operator_may_delete_its_volumes_unless_it_says_otherwise(
 fn zalando_keeps_unowned_claims_if_every_configuration_says_so() {
     let configuration = |name: &str, deletes: bool| {
         let settings = json!({"kubernetes": {"enable_persistent_volume_claim_deletion": deletes}});
-        object(
+        in_shop(
             "acid.zalan.do/v1",
             "OperatorConfiguration",
             name,
@@ -267,8 +273,8 @@ fn zalando_keeps_unowned_claims_if_every_configuration_says_so() {
     };
     let labels = json!({"application": "spilo", "cluster-name": "db", "spilo-role": "master"});
     let resource =
-        object("acid.zalan.do/v1", "postgresql", "db", &json!({"spec": {"numberOfInstances": 1}}));
-    let world = World::new([resource, configuration("first", false)])
+        in_shop("acid.zalan.do/v1", "postgresql", "db", &json!({"spec": {"numberOfInstances": 1}}));
+    let world = World::shop([resource, configuration("first", false)])
         .with_stateful_set("db", 1, &labels, None);
     assert_allowed(&world.delete("postgresql", "db"));
     let ambiguous = world.clone().and(configuration("second", true));

@@ -3,7 +3,9 @@
 use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
-use super::world::{World, annotated, assert_denied, by, deletion, policy};
+use super::world::{assert_denied, by, deletion, policy};
+use crate::support::objects::annotated;
+use crate::support::world::World;
 
 fn edition() -> Value {
     policy(&json!({"edition": 2027, "protects": {"databases": ["*"]}}))

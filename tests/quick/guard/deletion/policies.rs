@@ -6,11 +6,12 @@ use firebreak::guard::policy::PolicySet;
 use serde_json::{Value, json};
 
 use super::world::{
-    CONFIRM, FLUX, NOW, World, annotated, assert_allowed, assert_denied, by, crd, deletion, merged,
-    object, policy,
+    CONFIRM, FLUX, NOW, assert_allowed, assert_denied, by, crd, deletion, in_shop, policy,
 };
 use crate::support::command::TempDir;
+use crate::support::objects::{annotated, merged, namespace};
 use crate::support::shop::assert_output;
+use crate::support::world::World;
 
 const RECENT: &str = "2026-11-21T02:00:00Z";
 
@@ -180,7 +181,7 @@ fn mistakes_in_the_rule_name_their_field() {
 #[test]
 fn risks_list_the_databases_that_one_deletion_would_destroy() {
     let finding = |world: World| {
-        let list = json!({"apiVersion": "v1", "kind": "List", "items": world.0});
+        let list = world.to_list();
         let dir = TempDir::with(&[("world.json", &list.to_string())]);
         let report = dir.run(&["risks", "--world=world.json", "--now", NOW, "-o", "json"]).json();
         let mut findings = report["findings"].as_array().unwrap().iter();
@@ -237,7 +238,7 @@ fn enforcement_of_deletions_replaces_that_of_the_policy() {
 #[test]
 fn claim_of_a_recognized_s3_server_is_judged_for_the_backups_in_it() {
     let labels = json!({"app.kubernetes.io/name": "minio"});
-    let service = object("v1", "Service", "minio", &json!({"spec": {"selector": labels}}));
+    let service = in_shop("v1", "Service", "minio", &json!({"spec": {"selector": labels}}));
     let image = json!({"spec": {"containers": [{"name": "minio", "image": "minio/minio", "ports": [{"containerPort": 9000}]}]}});
     for (endpoint, is_needed) in
         [("http://minio.shop.svc:9000", true), ("https://s3.example.com", false)]
@@ -259,7 +260,7 @@ fn deletion_of_the_namespace_of_a_bucket_is_not_answered_with_another_backup_int
     let metadata = json!({"name": "s3", "namespace": "storage", "labels": {"app": "s3"}});
     let verdict = World::cnpg(1)
         .backed_up(RECENT, &json!({"endpointURL": "http://s3.storage.svc:9000"}))
-        .and(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "storage"}}))
+        .and(namespace("storage"))
         .and(json!({"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": {"selector": {"app": "s3"}}}))
         .and(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"}}))
         .delete("Namespace", "storage");
@@ -273,7 +274,7 @@ fn admitted_deletion_names_a_drill_that_failed() {
     let spec = json!({"spec": {"database": {"uid": "orders"}, "failedExperiments": [failure]}});
     let verdict = World::cnpg(1)
         .backed_up(RECENT, &json!({}))
-        .and(object("firebreak.dev/v1alpha1", "RestoreTest", "orders", &spec))
+        .and(in_shop("firebreak.dev/v1alpha1", "RestoreTest", "orders", &spec))
         .delete("Cluster", "orders");
     assert_allowed(&verdict);
     let warnings = verdict.warnings.join("\n");

@@ -5,9 +5,11 @@ use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
 
 use super::world::{
-    CNPG, FLUX, World, annotated, assert_allowed, assert_denied, by, crd, deletion, judge, merged,
-    object, orphaning, request,
+    CNPG, FLUX, assert_allowed, assert_denied, by, crd, deletion, in_shop, judge, orphaning,
+    request,
 };
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 const CLAIM: &str = "PersistentVolumeClaim";
 const OPERATOR: &str = "system:serviceaccount:cnpg-system:cnpg-manager";
@@ -21,7 +23,7 @@ fn terminating() -> Value {
 }
 
 fn plain(engine: &str, replicas: usize, retention: &Value) -> World {
-    World::new([])
+    World::shop([])
         .with_stateful_set("db", replicas, &json!({"app.kubernetes.io/name": engine}), None)
         .with(
             "StatefulSet",
@@ -168,7 +170,7 @@ fn stateful_set_is_denied_only_if_its_claims_go_with_it() {
 fn scale_to_zero_is_denied_if_it_deletes_the_claims() {
     let world = plain("etcd", 3, &json!({"whenScaled": "Delete"}));
     let scale = |world: &World, spec: Value| {
-        let scale = |spec| object("autoscaling/v1", "Scale", "db", &json!({"spec": spec}));
+        let scale = |spec| in_shop("autoscaling/v1", "Scale", "db", &json!({"spec": spec}));
         let resource = json!({"subResource": "scale", "resource": {"group": "apps", "version": "v1", "resource": "statefulsets"}});
         world.judge(&merged(
             request("UPDATE", &scale(json!({"replicas": 3})), &scale(spec)),
@@ -235,14 +237,14 @@ fn operator_may_delete_anything_but_the_last_copy() {
 
 #[test]
 fn other_volumes_and_scratch_instances_are_not_judged() {
-    let world = World::cnpg(1).and(object("v1", CLAIM, "uploads", &json!({})));
+    let world = World::cnpg(1).and(in_shop("v1", CLAIM, "uploads", &json!({})));
     assert!(world.delete(CLAIM, "uploads").passed.is_some());
     let label = json!({"metadata": {"labels": {"firebreak.dev/restore-drill": "run"}}});
     assert_denied(
         &world.clone().with("Cluster", "orders", &label).delete("Cluster", "orders"),
         "all data",
     );
-    let scratch = object(CNPG, "Cluster", "restore-0123456789ab", &label);
+    let scratch = in_shop(CNPG, "Cluster", "restore-0123456789ab", &label);
     assert!(world.judge(&deletion(&scratch)).passed.is_some());
     assert!(world.and(scratch.clone()).judge(&deletion(&scratch)).passed.is_some());
 }
@@ -286,7 +288,7 @@ fn denial_explains_the_tool_that_sent_the_request() {
 #[test]
 fn denial_of_many_databases_stays_short_and_confirms_them_all() {
     let labels = json!({"app.kubernetes.io/name": "postgresql"});
-    let world = (10..60).fold(World::new([]), |world, index| {
+    let world = (10..60).fold(World::shop([]), |world, index| {
         world.with_stateful_set(&format!("db{index}"), 1, &labels, None)
     });
     let text = world.delete("Namespace", "shop").explain();
@@ -303,10 +305,10 @@ fn deployment_at_zero_keeps_its_claim_guarded() {
     let spec =
         json!({"replicas": 0, "template": {"metadata": {"labels": {"app": "shop"}}, "spec": pod}});
     let bound = json!({"status": {"phase": "Bound"}});
-    let world = World::new([
-        object("apps/v1", "Deployment", "db", &json!({"spec": spec})),
-        object("v1", "PersistentVolumeClaim", "pgdata", &bound),
-        object("v1", "PersistentVolumeClaim", "uploads", &bound),
+    let world = World::shop([
+        in_shop("apps/v1", "Deployment", "db", &json!({"spec": spec})),
+        in_shop("v1", "PersistentVolumeClaim", "pgdata", &bound),
+        in_shop("v1", "PersistentVolumeClaim", "uploads", &bound),
     ]);
     assert_denied(
         &world.delete("PersistentVolumeClaim", "pgdata"),
@@ -323,8 +325,8 @@ fn dump_in_a_claim_is_guarded_and_counts_only_while_that_exists() {
         "spec": {"schedule": "0 2 * * *", "jobTemplate": {"spec": {"template": {"spec": pod}}}},
         "status": {"lastSuccessfulTime": "2026-11-21T02:00:00Z"}});
     let world = plain("postgresql", 1, &json!({}))
-        .and(object("batch/v1", "CronJob", "dump", &cron_job))
-        .and(object(
+        .and(in_shop("batch/v1", "CronJob", "dump", &cron_job))
+        .and(in_shop(
             "v1",
             "PersistentVolumeClaim",
             "dumps",

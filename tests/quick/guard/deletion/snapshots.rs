@@ -3,9 +3,11 @@
 use serde_json::{Value, json};
 
 use super::commits::{DATABASE_FILE, Repository, database, flux};
-use super::world::{CONFIRM, NOW, World, annotated, merged, object, policy};
+use super::world::{CONFIRM, NOW, in_shop, policy};
 use crate::support::command::CommandOutput;
+use crate::support::objects::{annotated, merged};
 use crate::support::shop::assert_output;
+use crate::support::world::World;
 
 const FLAGS: [&str; 2] = ["--world=world.json", "--strict"];
 
@@ -20,21 +22,21 @@ fn limiting(pods: usize) -> Value {
 fn kill_all() -> Value {
     let selector = json!({"labelSelectors": {"cnpg.io/cluster": "orders"}});
     let spec = json!({"spec": {"action": "pod-kill", "mode": "all", "selector": selector}});
-    object("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &spec)
+    in_shop("chaos-mesh.org/v1alpha1", "PodChaos", "kill", &spec)
 }
 
 /// Returns a repository with these files. Its snapshot has the `deployed` policy, and a database of two
 /// members with a recent backup.
 fn repository(deployed: Option<Value>, files: &[(&str, &Value)]) -> Repository {
     let mut world = World::cnpg(2).backed_up("2026-11-21T02:00:00Z", &json!({}));
-    world.0.retain(|object| object["kind"] != "BlastRadiusPolicy");
-    world.0.extend(deployed);
+    world.objects.retain(|object| object["kind"] != "BlastRadiusPolicy");
+    world.objects.extend(deployed);
     let repository = Repository::deployed_by(&flux("apps", &json!({})));
     repository.remove("policy.yaml");
     for (file, content) in files {
         repository.write(file, content);
     }
-    repository.write("world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
+    repository.write("world.json", &world.to_list());
     repository.commit();
     repository
 }
@@ -106,7 +108,7 @@ fn invalid_policy_is_denied() {
 #[test]
 fn strict_gate_needs_a_backup_unless_an_enforced_policy_guards_the_database() {
     let world = World::cnpg(2).without("BlastRadiusPolicy", "");
-    let snapshot = json!({"apiVersion": "v1", "kind": "List", "items": world.0});
+    let snapshot = world.to_list();
     for spec in [json!({"enforcement": "Audit"}), json!({"protects": {"databases": ["redis"]}})] {
         let lax = merged(requiring("Confirmation"), &json!({"spec": spec}));
         let repository = repository(None, &[("apps/policy.yaml", &lax)]);

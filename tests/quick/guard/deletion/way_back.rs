@@ -3,7 +3,9 @@
 use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
-use super::world::{CONFIRM, World, annotated, assert_allowed, assert_denied, by, merged, request};
+use super::world::{CONFIRM, assert_allowed, assert_denied, by, request};
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 const VOLUME: &str = "PersistentVolume";
 
@@ -14,7 +16,7 @@ fn kept(world: World) -> World {
 }
 
 fn plain(engine: &str, replicas: usize) -> World {
-    kept(World::new([]).with_stateful_set(
+    kept(World::shop([]).with_stateful_set(
         "db",
         replicas,
         &json!({"app.kubernetes.io/name": engine}),

@@ -1,40 +1,26 @@
 //! Builds databases with their volumes, and judges requests as the webhook does.
 
-use firebreak::base::object::Object;
 use firebreak::cluster::k8s::review;
 use firebreak::cluster::k8s::view::View;
 use firebreak::guard::judge::{Decision, Verdict};
-use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::webhook::reservations::judge_with_reservations;
 use serde_json::{Value, json};
+
+use crate::support::objects::{blast_radius_policy, merged, namespace, owned_by};
+use crate::support::world::World;
 
 pub(crate) const NOW: &str = "2026-11-21T10:00:00Z";
 pub(crate) const CONFIRM: &str = "firebreak.dev/confirm-deletion";
 pub(crate) const CNPG: &str = "postgresql.cnpg.io/v1";
 pub(crate) const FLUX: &str = "system:serviceaccount:flux-system:kustomize-controller";
 
-pub(crate) fn merged(mut base: Value, patch: &Value) -> Value {
-    json_patch::merge(&mut base, patch);
-    base
-}
-
-pub(crate) fn object(api_version: &str, kind: &str, name: &str, fields: &Value) -> Value {
+pub(crate) fn in_shop(api_version: &str, kind: &str, name: &str, fields: &Value) -> Value {
     let metadata = json!({"name": name, "namespace": "shop", "uid": name, "creationTimestamp": "2026-06-01T00:00:00Z"});
     merged(json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}), fields)
 }
 
-pub(crate) fn annotated(object: Value, annotations: &Value) -> Value {
-    merged(object, &json!({"metadata": {"annotations": annotations}}))
-}
-
-pub(crate) fn owned_by(owner: &Value) -> Value {
-    json!({"metadata": {"ownerReferences": [{"apiVersion": owner["apiVersion"], "kind": owner["kind"],
-        "name": owner["metadata"]["name"], "uid": owner["metadata"]["uid"], "controller": true}]}})
-}
-
 pub(crate) fn policy(spec: &Value) -> Value {
-    json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "keep"}, "spec": spec})
+    blast_radius_policy("keep", spec)
 }
 
 pub(crate) fn crd(group: &str, kind: &str) -> Value {
@@ -43,16 +29,11 @@ pub(crate) fn crd(group: &str, kind: &str) -> Value {
         "spec": {"group": group, "names": {"kind": kind}}})
 }
 
-/// The objects of the namespace `shop`, and a policy that requires a backup.
-#[derive(Clone)]
-pub(crate) struct World(pub(crate) Vec<Value>);
-
 impl World {
-    pub(crate) fn new(objects: impl IntoIterator<Item = Value>) -> Self {
-        let namespace =
-            json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
-        let common = [namespace, policy(&json!({"deletions": {"require": "Backup"}}))];
-        Self(common.into_iter().chain(objects).collect())
+    /// Returns the namespace `shop` with these objects, and a policy that requires a backup.
+    pub(crate) fn shop(objects: impl IntoIterator<Item = Value>) -> Self {
+        let common = [namespace("shop"), policy(&json!({"deletions": {"require": "Backup"}}))];
+        Self::new(common.into_iter().chain(objects))
     }
 
     /// Returns the CloudNativePG Cluster `orders`, whose primary is `orders-1`.
@@ -60,13 +41,13 @@ impl World {
         let status = json!({"phase": "Cluster in healthy state", "readyInstances": instances,
             "currentPrimary": "orders-1", "targetPrimary": "orders-1",
             "conditions": [{"type": "Ready", "status": "True"}, {"type": "ContinuousArchiving", "status": "True"}]});
-        let cluster = object(
+        let cluster = in_shop(
             CNPG,
             "Cluster",
             "orders",
             &json!({"spec": {"instances": instances}, "status": status}),
         );
-        let mut world = Self::new([cluster.clone()]);
+        let mut world = Self::shop([cluster.clone()]);
         for serial in 1..=instances {
             let name = format!("orders-{serial}");
             let role = if serial == 1 { "primary" } else { "replica" };
@@ -88,7 +69,7 @@ impl World {
     ) -> Self {
         let template = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "main", "image": "main"}]}});
         let spec = json!({"replicas": replicas, "template": template, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]});
-        let set = object("apps/v1", "StatefulSet", name, &json!({"spec": spec}));
+        let set = in_shop("apps/v1", "StatefulSet", name, &json!({"spec": spec}));
         for ordinal in 0..replicas {
             self.add_member(
                 &format!("{name}-{ordinal}"),
@@ -97,7 +78,7 @@ impl World {
                 &set,
             );
         }
-        self.0.push(merged(set, &owner.map_or(json!({}), owned_by)));
+        self.objects.push(merged(set, &owner.map_or(json!({}), owned_by)));
         self
     }
 
@@ -106,14 +87,14 @@ impl World {
         let pod = json!({"metadata": {"labels": labels},
             "spec": {"containers": [{"name": "main", "image": "main"}], "volumes": [{"persistentVolumeClaim": {"claimName": claim}}]},
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
-        self.0.push(merged(object("v1", "Pod", name, &pod), &owned_by(owner)));
-        self.0.push(object(
+        self.objects.push(merged(in_shop("v1", "Pod", name, &pod), &owned_by(owner)));
+        self.objects.push(in_shop(
             "v1",
             "PersistentVolumeClaim",
             claim,
             &json!({"status": {"phase": "Bound", "capacity": {"storage": "20Gi"}}}),
         ));
-        self.0.push(json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": format!("pv-{claim}")},
+        self.objects.push(json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": format!("pv-{claim}")},
             "spec": {"persistentVolumeReclaimPolicy": "Delete", "claimRef": {"namespace": "shop", "name": claim}}}));
     }
 
@@ -123,45 +104,11 @@ impl World {
         let backup = json!({"spec": {"cluster": {"name": "orders"}},
             "status": {"phase": "completed", "method": "barmanObjectStore", "startedAt": time, "stoppedAt": time}});
         self.with("Cluster", "orders", &json!({"spec": {"backup": {"barmanObjectStore": store}}}))
-            .and(object(CNPG, "Backup", "nightly", &backup))
-    }
-
-    pub(crate) fn and(mut self, object: Value) -> Self {
-        self.0.push(object);
-        self
-    }
-
-    /// Patches the objects of a kind whose names start with `prefix`.
-    pub(crate) fn with(mut self, kind: &str, prefix: &str, patch: &Value) -> Self {
-        let mut matching = self.0.iter_mut().filter(|object| is(object, kind, prefix)).peekable();
-        assert!(matching.peek().is_some(), "no {kind} {prefix}");
-        matching.for_each(|object| json_patch::merge(object, patch));
-        self
-    }
-
-    pub(crate) fn without(mut self, kind: &str, prefix: &str) -> Self {
-        self.0.retain(|object| !is(object, kind, prefix));
-        self
+            .and(in_shop(CNPG, "Backup", "nightly", &backup))
     }
 
     pub(crate) fn with_rule(self, rule: &Value) -> Self {
         self.with("BlastRadiusPolicy", "keep", &json!({"spec": {"deletions": rule}}))
-    }
-
-    pub(crate) fn get(&self, kind: &str, name: &str) -> Value {
-        let mut all = self.0.iter();
-        all.find(|object| object["kind"] == kind && object["metadata"]["name"] == name)
-            .unwrap()
-            .clone()
-    }
-
-    pub(crate) fn view(&self) -> View {
-        let objects: Vec<Object> =
-            self.0.iter().map(|value| Object::new(value.clone()).unwrap()).collect();
-        View {
-            inventory: Inventory::from_objects(&objects, Origin::Recorded).into(),
-            policies: PolicySet::compile(&objects).unwrap().into(),
-        }
     }
 
     pub(crate) fn judge(&self, request: &Value) -> Verdict {
@@ -180,10 +127,6 @@ impl World {
     pub(crate) fn create(&self, object: &Value) -> Verdict {
         self.judge(&request("CREATE", &Value::Null, object))
     }
-}
-
-fn is(object: &Value, kind: &str, prefix: &str) -> bool {
-    object["kind"] == kind && object["metadata"]["name"].as_str().unwrap().starts_with(prefix)
 }
 
 pub(crate) fn judge(view: &View, request: &Value) -> Verdict {

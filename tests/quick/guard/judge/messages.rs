@@ -1,18 +1,13 @@
 //! The text of denials: what it names, and what it leaves out.
 
-use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
 use firebreak::cli::inputs::examples;
 use firebreak::guard::judge::{Verdict, judge};
 use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::facts::example_world;
-
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
+use crate::support::objects::object;
+use crate::support::world::World;
 
 /// Judges an object in the example cluster, under two policies with the same limits.
 fn verdict(chaos: Value, limits: &Value) -> Verdict {
@@ -20,7 +15,7 @@ fn verdict(chaos: Value, limits: &Value) -> Verdict {
         object(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
             "metadata": {"name": name}, "spec": {"limits": limits}}))
     });
-    let inventory = Inventory::from_objects(&example_world(), Origin::Recorded);
+    let inventory = World::example().inventory();
     let request = Request::create(object(chaos), User::named("jane"));
     judge(&inventory, &PolicySet::compile(&policies).unwrap(), &request, examples::now())
 }

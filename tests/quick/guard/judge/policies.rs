@@ -7,13 +7,12 @@ use std::fs;
 use std::path::PathBuf;
 
 use firebreak::base::object::Object;
-use firebreak::base::yaml;
 use firebreak::guard::policy::{Enforcement, PolicySet};
 
-use crate::quick::guard::judge::spec::objects;
 use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::source;
 use crate::support::source::root;
+use crate::support::world::World;
 
 const NAMES: [&str; 6] = ["baseline", "default", "rules", "staging", "strict", "tiers"];
 
@@ -23,9 +22,7 @@ fn policies_dir() -> PathBuf {
 
 /// Parses the policies of one file.
 fn policies(name: &str) -> Vec<Object> {
-    let text = fs::read_to_string(policies_dir().join(format!("{name}.yaml"))).unwrap();
-    let documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
-    documents.map(|document| Object::new(document.unwrap().value).unwrap()).collect()
+    World::load(&format!("policies/{name}.yaml")).to_objects()
 }
 
 fn compiled(objects: &[Object]) -> PolicySet {
@@ -66,17 +63,6 @@ fn only_staging_advice_does_not_deny() {
             assert_eq!(policy.enforcement, expected, "{}", policy.name);
         }
     }
-}
-
-pub(crate) fn example_cluster() -> Vec<Object> {
-    let dir = source::root().join("examples/world");
-    let mut paths: Vec<PathBuf> =
-        fs::read_dir(dir).unwrap().map(|entry| entry.unwrap().path()).collect();
-    paths.sort();
-    paths
-        .iter()
-        .flat_map(|path| objects(&fs::read_to_string(path).unwrap(), &path.display().to_string()))
-        .collect()
 }
 
 #[test]

@@ -1,34 +1,11 @@
 //! Recorded admission traffic of the chaos tools. The controllers' bookkeeping writes pass without
 //! being judged, and every injection by a user is judged.
 
-use crate::support::source;
-use std::fs;
+use crate::support::examples::recorded_requests;
 
 use firebreak::base::request::{Operation, Request};
 use firebreak::chaos::Accounts;
-use firebreak::cluster::k8s::review;
 use firebreak::guard::judge::{RequestClass, classify_request};
-
-/// Returns every recorded request, with its file name.
-pub(crate) fn recorded() -> Vec<(String, Request)> {
-    let root = source::root().join("tests/data/reviews");
-    let mut requests = Vec::new();
-    for scenario in fs::read_dir(root).unwrap() {
-        let scenario = scenario.unwrap().path();
-        if !scenario.is_dir() {
-            continue;
-        }
-        for file in fs::read_dir(scenario).unwrap() {
-            let path = file.unwrap().path();
-            let (_, request) = review::read(&fs::read(&path).unwrap())
-                .unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-            requests.push((path.display().to_string(), request));
-        }
-    }
-    requests.sort_by(|one, other| one.0.cmp(&other.0));
-    assert_eq!(requests.len(), 516, "the recording is incomplete");
-    requests
-}
 
 fn is_controller(request: &Request) -> bool {
     request.user.name.starts_with("system:serviceaccount:")
@@ -36,7 +13,7 @@ fn is_controller(request: &Request) -> bool {
 
 #[test]
 fn every_update_by_a_controller_passes() {
-    for (file, request) in recorded() {
+    for (file, request) in recorded_requests() {
         if is_controller(&request) && request.operation != Operation::Create {
             let class = classify_request(&request, Accounts::BUILT_IN);
             assert!(matches!(class, RequestClass::Pass(_)), "{file}: {class:?}");
@@ -47,7 +24,7 @@ fn every_update_by_a_controller_passes() {
 #[test]
 fn internal_objects_pass_only_if_the_tool_creates_them() {
     let mut count = 0;
-    for (file, mut request) in recorded() {
+    for (file, mut request) in recorded_requests() {
         let internal = ["PodNetworkChaos", "WorkflowNode"].contains(&request.target.kind.as_str());
         if request.operation == Operation::Create && internal {
             assert!(
@@ -71,7 +48,7 @@ fn internal_objects_pass_only_if_the_tool_creates_them() {
 #[test]
 fn every_experiment_a_controller_creates_is_judged_again() {
     let mut count = 0;
-    for (file, request) in recorded() {
+    for (file, request) in recorded_requests() {
         if request.operation == Operation::Create && request.target.kind == "PodChaos" {
             let judged = matches!(
                 classify_request(&request, Accounts::BUILT_IN),
@@ -86,7 +63,7 @@ fn every_experiment_a_controller_creates_is_judged_again() {
 
 #[test]
 fn no_deletion_of_a_chaos_object_is_judged() {
-    for (file, request) in recorded() {
+    for (file, request) in recorded_requests() {
         if request.operation == Operation::Delete && request.target.group == "chaos-mesh.org" {
             assert!(
                 matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(_)),
@@ -105,7 +82,7 @@ fn update_that_injects_a_fault_is_judged() {
         "23-litmus-reactivate",
     ];
     for scenario in injections {
-        let user_updates = recorded().into_iter().filter(|(file, request)| {
+        let user_updates = recorded_requests().into_iter().filter(|(file, request)| {
             file.contains(scenario)
                 && request.operation == Operation::Update
                 && request.user.name == "engineer"
@@ -121,7 +98,7 @@ fn update_that_injects_a_fault_is_judged() {
 
 #[test]
 fn records_written_by_a_user_are_forged() {
-    let forged = recorded().into_iter().find(|(file, request)| {
+    let forged = recorded_requests().into_iter().find(|(file, request)| {
         file.contains("08-forged-records") && request.operation == Operation::Create
     });
     let (_, request) = forged.unwrap();
@@ -131,7 +108,7 @@ fn records_written_by_a_user_are_forged() {
 #[test]
 fn stopping_an_engine_is_never_judged() {
     let mut count = 0;
-    for (file, request) in recorded() {
+    for (file, request) in recorded_requests() {
         if file.contains("22-litmus-stop") && request.user.name == "engineer" {
             assert!(
                 matches!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(_)),

@@ -7,20 +7,15 @@ use firebreak::guard::policy::{PolicySet, Reason};
 use firebreak::model::inventory::{ClusterCache, trim_for_recording};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::facts::watched_cluster;
+use crate::support::objects::{object, ready_pod, stateful_set_owner};
+use crate::support::world::World;
 
 const NOW: &str = "2026-11-21T10:00:00Z";
 const YESTERDAY: &str = "2026-11-20T10:00:00Z";
 
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
-
 fn pod(labels: &Value) -> Value {
-    json!({"apiVersion": "v1", "kind": "Pod",
-        "metadata": {"name": "orders-0", "namespace": "shop", "labels": labels, "ownerReferences":
-            [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "orders", "controller": true}]},
-        "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}})
+    let metadata = json!({"labels": labels, "ownerReferences": stateful_set_owner("orders")});
+    ready_pod("shop/orders-0", &json!({"metadata": metadata}))
 }
 
 fn stateful_set(uid: &str) -> Value {
@@ -65,7 +60,7 @@ fn restore_test(namespace: &str, uid: &str, at: &str) -> Value {
 fn cluster(database: &[Value], tests: &[Value]) -> ClusterCache {
     let objects = database.iter().chain(tests).cloned().map(object);
     let trimmed: Vec<Object> = objects.filter_map(|it| trim_for_recording(&it)).collect();
-    watched_cluster(&trimmed)
+    World::from_objects(&trimmed).cache()
 }
 
 fn verdict(cluster: &ClusterCache, backup: &Value) -> Verdict {

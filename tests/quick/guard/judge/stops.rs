@@ -1,12 +1,14 @@
 //! Verdicts during an EmergencyStop, and next to chaos that has finished or is paused.
 
-use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
 use firebreak::chaos::Recognition;
 use firebreak::guard::judge::{Decision, judge};
 use firebreak::guard::policy::{Enforcement, PolicySet};
-use firebreak::model::inventory::{Inventory, Origin, find_live};
+use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
+
+use crate::support::objects::{merged, object};
+use crate::support::world::World;
 
 const MESH: &str = "chaos-mesh.org/v1alpha1";
 const LITMUS: &str = "litmuschaos.io/v1alpha1";
@@ -16,22 +18,12 @@ const KUBE_CONTROLLER: &str = "system:kube-controller-manager";
 const STOPPED: [&str; 1] = ["EmergencyStop"];
 const ALLOWED: [&str; 0] = [];
 
-fn object(value: &Value) -> Object {
-    Object::new(value.clone()).unwrap()
-}
-
-fn merged(base: &Value, patch: &Value) -> Value {
-    let mut result = base.clone();
-    json_patch::merge(&mut result, patch);
-    result
-}
-
 fn with_metadata(base: &Value, metadata: &Value) -> Value {
-    merged(base, &json!({"metadata": metadata}))
+    merged(base.clone(), &json!({"metadata": metadata}))
 }
 
 fn with_spec(base: &Value, spec: &Value) -> Value {
-    merged(base, &json!({"spec": spec}))
+    merged(base.clone(), &json!({"spec": spec}))
 }
 
 fn resource(api_version: &str, kind: &str, spec: &Value) -> Value {
@@ -64,7 +56,7 @@ fn member(index: u32) -> Value {
     let role = if index == 0 { "primary" } else { "replica" };
     let patch = json!({"metadata": {"name": format!("pg-{index}"), "labels": {"app": "pg", "role": role}},
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
-    owned(&merged(&pod(), &patch), "apps/v1", "StatefulSet", "pg")
+    owned(&merged(pod(), &patch), "apps/v1", "StatefulSet", "pg")
 }
 
 /// Builds an inventory with the database, the empty namespace `shop` and these objects.
@@ -75,14 +67,11 @@ fn world(others: &[Value]) -> Inventory {
         {"firebreak.dev/database": "postgresql", "firebreak.dev/role-label": "role=primary"}});
     let set = with_metadata(&resource("apps/v1", "StatefulSet", &spec), &metadata);
     let base = [namespace("db"), namespace("shop"), set, member(0), member(1), member(2)];
-    let objects: Vec<Object> = base.iter().chain(others).map(object).collect();
-    let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let live = find_live(&objects, &inventory);
-    inventory.with_live(live)
+    World::new([&base, others].concat()).live_inventory()
 }
 
 fn policies(rules: &[Value]) -> PolicySet {
-    PolicySet::compile(&rules.iter().map(object).collect::<Vec<_>>()).unwrap()
+    World::new(rules.to_vec()).policies()
 }
 
 fn database_policy() -> Value {
@@ -109,11 +98,15 @@ fn during_stop(request: &Request) -> Vec<String> {
 }
 
 fn create(user: &str, new: &Value) -> Request {
-    Request::create(object(new), User::named(user))
+    Request::create(object(new.clone()), User::named(user))
 }
 
 fn update(user: &str, old: &Value, new: &Value) -> Request {
-    Request { operation: Operation::Update, old_object: Some(object(old)), ..create(user, new) }
+    Request {
+        operation: Operation::Update,
+        old_object: Some(object(old.clone())),
+        ..create(user, new)
+    }
 }
 
 fn delete(old: &Value) -> Request {
@@ -134,7 +127,7 @@ fn recorded(chaos: &Value, pod: &str, phase: &str) -> Value {
     let desired = if phase == "Injected" { "Run" } else { "Stop" };
     let record = json!({"id": format!("db/{pod}"), "selectorKey": ".", "phase": phase});
     let experiment = json!({"desiredPhase": desired, "containerRecords": [record]});
-    merged(chaos, &json!({"status": {"experiment": experiment}}))
+    merged(chaos.clone(), &json!({"status": {"experiment": experiment}}))
 }
 
 fn schedule() -> Value {
@@ -242,7 +235,7 @@ fn stop_denies_new_chaos_whatever_the_policies_and_exemptions() {
     let audit = with_spec(&database_policy(), &json!({"enforcement": "Audit"}));
     let exemption = json!({"reason": "drill", "approvedBy": "dba", "policies": ["p"], "permits": ["EmergencyStop"],
         "objects": {"namespaces": ["db"]}, "from": "2026-11-21T09:00:00Z", "until": "2026-11-21T18:00:00Z"});
-    let exempted = [database_policy(), own_resource("Exemption", &exemption)].map(|it| object(&it));
+    let exempted = [database_policy(), own_resource("Exemption", &exemption)].map(object);
     let world = stopped_world();
     for policies in [policies(&[]), policies(&[audit]), PolicySet::in_force(&exempted)] {
         for chaos in all_chaos() {
@@ -295,7 +288,7 @@ fn scoped_stop_denies_chaos_by_its_targets() {
         (namespaces("shop"), false),
         (database("pg"), true),
         (database("other"), false),
-        (merged(&database("pg"), &namespaces("shop")), false),
+        (merged(database("pg"), &namespaces("shop")), false),
     ] {
         let world = world(&[own_resource("EmergencyStop", &json!({"scope": scope}))]);
         let is_stopped = |chaos: &Value| {
@@ -368,7 +361,7 @@ fn stop_allows_ordinary_work_and_templates() {
 #[test]
 fn workflow_blocks_its_database_only_while_it_runs() {
     let with_condition = |base: &Value, name: &str| {
-        merged(base, &json!({"status": {"conditions": [{"type": name, "status": "True"}]}}))
+        merged(base.clone(), &json!({"status": {"conditions": [{"type": name, "status": "True"}]}}))
     };
     let spec = json!({"type": "PodChaos", "templateName": "kill", "workflowName": "a", "podChaos": kill()["spec"],
         "startTime": "2026-11-21T09:59:50Z", "deadline": "2026-11-21T10:00:10Z"});
@@ -444,7 +437,7 @@ fn stopped_engine_may_not_delete_members() {
         "appinfo": {"appns": "db", "applabel": "app=pg", "appkind": "statefulset"},
         "experiments": [{"name": "pod-delete", "spec": {"components": {"env": env}}}]});
     let running = json!({"status": {"engineStatus": "initialized"}});
-    let engine = merged(&resource(LITMUS, "ChaosEngine", &spec), &running);
+    let engine = merged(resource(LITMUS, "ChaosEngine", &spec), &running);
     let deletion = Request {
         user: User::named("system:serviceaccount:db:litmus-admin"),
         ..delete(&member(1))

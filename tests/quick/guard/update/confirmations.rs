@@ -4,7 +4,9 @@ use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 
 use super::{assert_silent, assert_warned, deployment, image, scale, stateful_set};
-use crate::quick::guard::deletion::world::{World, annotated, assert_denied};
+use crate::guard::deletion::world::assert_denied;
+use crate::support::objects::annotated;
+use crate::support::world::World;
 
 const CONFIRM_UPDATE: &str = "firebreak.dev/confirm-update";
 

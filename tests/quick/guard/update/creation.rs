@@ -4,10 +4,12 @@ use serde_json::{Value, json};
 
 use super::same_world::{OPERATORS, example};
 use super::{assert_silent, assert_warned, guarded, stateful_set};
-use crate::quick::guard::deletion::world::{World, annotated, assert_denied, merged};
+use crate::guard::deletion::world::assert_denied;
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 fn with_kept_volume(claim: &str) -> World {
-    guarded(World::new([json!({"apiVersion": "v1", "kind": "PersistentVolume",
+    guarded(World::shop([json!({"apiVersion": "v1", "kind": "PersistentVolume",
         "metadata": {"name": "pv-1", "annotations": {"firebreak.dev/first-reclaim-policy": "Delete"}},
         "spec": {"persistentVolumeReclaimPolicy": "Retain", "claimRef": {"namespace": "shop", "name": claim}},
         "status": {"phase": "Released", "lastPhaseTransitionTime": "2026-11-21T09:00:05Z"}})]))

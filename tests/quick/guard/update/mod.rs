@@ -10,7 +10,9 @@ mod workloads;
 use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
-use super::deletion::world::{World, merged, object, owned_by, policy, request};
+use super::deletion::world::{in_shop, policy, request};
+use crate::support::objects::{merged, owned_by};
+use crate::support::world::World;
 
 /// Returns a world with two nodes, whose only policy has the edition.
 fn guarded(world: World) -> World {
@@ -18,7 +20,7 @@ fn guarded(world: World) -> World {
         let status = json!({"conditions": [{"type": "Ready", "status": "True"}], "allocatable": {"cpu": "4", "memory": "8Gi", "pods": "110"}});
         json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "labels": {"kubernetes.io/hostname": name}}, "status": status})
     };
-    let placed = if world.0.iter().any(|object| object["kind"] == "Pod") {
+    let placed = if world.objects.iter().any(|object| object["kind"] == "Pod") {
         world.with("Pod", "", &json!({"spec": {"nodeName": "one"}}))
     } else {
         world
@@ -39,7 +41,7 @@ fn container(image: &str) -> Value {
 fn stateful_set(engine: &str, image: &str, replicas: usize) -> World {
     let labels = json!({"app.kubernetes.io/name": engine, "app.kubernetes.io/instance": "db"});
     let pod = json!({"spec": {"containers": [container(image)]}});
-    let world = World::new([]).with_stateful_set("db", replicas, &labels, None);
+    let world = World::shop([]).with_stateful_set("db", replicas, &labels, None);
     guarded(world.with("Pod", "db", &pod).with(
         "StatefulSet",
         "db",
@@ -53,8 +55,8 @@ fn deployment() -> World {
     let pod = json!({"metadata": {"labels": labels},
         "spec": {"containers": [container("postgres:16.3")], "volumes": [claim("data")]}});
     let spec = json!({"spec": {"replicas": 1, "strategy": {"type": "Recreate"}, "template": pod}});
-    let workload = object("apps/v1", "Deployment", "db", &spec);
-    let mut world = World::new([workload.clone()]);
+    let workload = in_shop("apps/v1", "Deployment", "db", &spec);
+    let mut world = World::shop([workload.clone()]);
     world.add_member("db-1", "data", &labels, &workload);
     guarded(world.with("Pod", "db", &merged(pod, &owned_by(&workload))))
 }

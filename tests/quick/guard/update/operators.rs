@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use super::same_world::{declared, example};
 use super::{assert_silent, assert_warned, guarded, scale};
-use crate::quick::guard::deletion::world::{
-    CNPG, World, annotated, assert_denied, by, judge, merged, object, request,
-};
+use crate::guard::deletion::world::{CNPG, assert_denied, by, in_shop, judge, request};
+use crate::support::objects::{annotated, merged};
+use crate::support::world::World;
 
 fn plugin(store: &str, server: Option<&str>) -> Value {
     let parameters = json!({"barmanObjectName": store, "serverName": server});
@@ -14,7 +14,7 @@ fn plugin(store: &str, server: Option<&str>) -> Value {
 }
 
 fn store(name: &str, path: &str) -> Value {
-    object(
+    in_shop(
         "barmancloud.cnpg.io/v1",
         "ObjectStore",
         name,
@@ -32,7 +32,7 @@ fn cnpg() -> World {
     );
     guarded(World::cnpg(3).with("Cluster", "orders", &cluster))
         .and(store("bucket", "s3://backups"))
-        .and(object(CNPG, "ScheduledBackup", "nightly", &json!({"spec": spec})))
+        .and(in_shop(CNPG, "ScheduledBackup", "nightly", &json!({"spec": spec})))
 }
 
 fn update(spec: &Value) -> firebreak::guard::judge::Verdict {
@@ -125,7 +125,7 @@ fn minor_upgrade_hides_no_other_change_of_the_same_update() {
 #[test]
 fn archive_of_another_database_is_denied_by_whichever_object_names_it() {
     let copy = |fields: Value| {
-        merged(object(CNPG, "Cluster", "copy", &json!({"spec": {"instances": 1}})), &fields)
+        merged(in_shop(CNPG, "Cluster", "copy", &json!({"spec": {"instances": 1}})), &fields)
     };
     assert_silent(&cnpg().create(&copy(plugin("bucket", None))));
     assert_denied(
@@ -168,9 +168,9 @@ fn schedules_inside_a_resource_are_compared_too() {
 #[test]
 fn scale_of_an_operators_workload_is_confirmed_on_its_resource() {
     let spec = json!({"spec": {"numberOfInstances": 3, "patroni": {"synchronous_mode": true, "synchronous_mode_strict": true}}});
-    let resource = object("acid.zalan.do/v1", "postgresql", "db", &spec);
+    let resource = in_shop("acid.zalan.do/v1", "postgresql", "db", &spec);
     let labels = json!({"application": "spilo", "cluster-name": "db", "spilo-role": "replica"});
-    let world = guarded(World::new([resource.clone()]).with_stateful_set(
+    let world = guarded(World::shop([resource.clone()]).with_stateful_set(
         "db",
         3,
         &labels,

@@ -11,11 +11,13 @@ use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
 
 use super::{assert_silent, down, edition, image, scale, stateful_set};
-use crate::quick::guard::blast::worst_case::{cases, seeds};
-use crate::quick::guard::deletion::commits::Repository;
-use crate::quick::guard::deletion::world::{World, annotated, deletion, judge, merged, request};
-use crate::quick::model::inventory::shipped_profiles::worlds_by_profile;
+use crate::guard::deletion::commits::Repository;
+use crate::guard::deletion::world::{deletion, judge, request};
+use crate::support::objects::{annotated, merged};
+use crate::support::seeds::{cases, seeds};
 use crate::support::source::source;
+use crate::support::systems::worlds_by_profile;
+use crate::support::world::World;
 
 /// The example of each operator, and the JSON pointer to its number of members.
 pub(super) const OPERATORS: [(&str, &str); 9] = [
@@ -63,8 +65,7 @@ fn assert_commit_agrees(old: &Value, new: &Value, world: Option<&World>, verdict
     let repository = Repository::with(&[("policy.yaml", &edition()), ("apps/db.yaml", old)]);
     let mut flags = Vec::new();
     if let Some(world) = world {
-        repository
-            .write(".world.json", &json!({"apiVersion": "v1", "kind": "List", "items": world.0}));
+        repository.write(".world.json", &world.to_list());
         flags.push("--world=.world.json");
     }
     let output = repository.write("apps/db.yaml", new).check(&flags);
@@ -79,21 +80,21 @@ fn assert_commit_agrees(old: &Value, new: &Value, world: Option<&World>, verdict
 
 #[test]
 fn scale_apply_deletion_and_commit_of_a_workload_agree_for_every_profile() {
-    let worlds: Vec<Vec<Object>> = worlds_by_profile().into_iter().flatten().collect();
+    let worlds: Vec<World> = worlds_by_profile().into_iter().flatten().collect();
     let mut denied = 0;
     // Each world is taken at least once.
-    for (seed, objects) in
+    for (seed, world) in
         seeds((cases() / 4).max(u64::try_from(worlds.len()).unwrap())).zip(worlds.iter().cycle())
     {
         let mut rng = Rng::with_seed(seed);
-        let mut world =
-            World(objects.iter().map(|object| object.value().clone()).chain([edition()]).collect());
-        for pod in world.0.iter_mut().filter(|object| object["kind"] == "Pod" && rng.u8(..10) == 0)
+        let mut world = world.clone().and(edition());
+        for pod in
+            world.objects.iter_mut().filter(|object| object["kind"] == "Pod" && rng.u8(..10) == 0)
         {
             json_patch::merge(pod, &down());
         }
         let workloads: Vec<&Value> =
-            world.0.iter().filter(|object| object["kind"] == "StatefulSet").collect();
+            world.objects.iter().filter(|object| object["kind"] == "StatefulSet").collect();
         let Some(old) = rng.choice(workloads) else { continue };
         let from = old["spec"]["replicas"].as_u64().unwrap();
         let to = rng.u64(..=from + 1);

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{assert_silent, assert_warned, down, guarded, scale, stateful_set};
-use crate::quick::guard::deletion::world::{
-    World, assert_denied, by, deletion, merged, object, owned_by,
-};
+use crate::guard::deletion::world::{assert_denied, by, deletion, in_shop};
+use crate::support::objects::{merged, owned_by};
+use crate::support::world::World;
 
 fn on(node: &str) -> Value {
     json!({"spec": {"nodeName": node}})
@@ -14,7 +14,7 @@ fn on(node: &str) -> Value {
 /// Adds a Deployment with one ready pod on the first node.
 fn with_program(world: World, name: &str) -> World {
     let labels = json!({"metadata": {"labels": {"app.kubernetes.io/name": name}}});
-    let workload = object(
+    let workload = in_shop(
         "apps/v1",
         "Deployment",
         name,
@@ -23,7 +23,7 @@ fn with_program(world: World, name: &str) -> World {
     let status = json!({"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}});
     let pod = [on("one"), status, owned_by(&workload)]
         .iter()
-        .fold(object("v1", "Pod", name, &labels), merged);
+        .fold(in_shop("v1", "Pod", name, &labels), merged);
     world.and(workload).and(pod)
 }
 

@@ -6,7 +6,9 @@ use super::{
     assert_silent, assert_warned, claim, container, deployment, down, guarded, image, pod_spec,
     scale, stateful_set,
 };
-use crate::quick::guard::deletion::world::{World, assert_denied, by, merged, object};
+use crate::guard::deletion::world::{assert_denied, by, in_shop};
+use crate::support::objects::merged;
+use crate::support::world::World;
 
 fn resize(world: &World, replicas: u64) -> firebreak::guard::judge::Verdict {
     world.update("StatefulSet", "db", &json!({"spec": {"replicas": replicas}}))
@@ -268,13 +270,13 @@ fn controllers_and_other_workloads_are_not_judged() {
             "QuorumLost",
         );
     }
-    let web = object(
+    let web = in_shop(
         "apps/v1",
         "Deployment",
         "web",
         &merged(image("nginx:1"), &json!({"spec": {"replicas": 3}})),
     );
-    assert_silent(&guarded(World::new([web])).update(
+    assert_silent(&guarded(World::shop([web])).update(
         "Deployment",
         "web",
         &merged(image("nginx:2"), &json!({"spec": {"replicas": 0}})),

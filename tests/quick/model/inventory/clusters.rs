@@ -2,41 +2,17 @@
 
 use firebreak::base::object::Object;
 use firebreak::chaos::{Mode, NodeQuery, NodeTarget};
-use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::model::inventory::{
     Database, Group, Inventory, LastBackup, Origin, PodId, Quorum, SelectionTime, Writer,
 };
 use serde_json::{Value, json};
 
-/// Parses the items of a `List`.
-fn parse_list(text: &str) -> Vec<Object> {
-    let list: Value = serde_json::from_str(text).unwrap();
-    let items = list["items"].as_array().unwrap().iter();
-    items.map(|item| Object::new(item.clone()).unwrap()).collect()
-}
-
-/// Reads the objects of the example world.
-fn example_objects() -> Vec<Object> {
-    let world = format!("{}/examples/world", crate::support::source::root().display());
-    let reading = ManifestReader::default().read(&[world], &mut std::io::empty());
-    assert!(reading.failures.is_empty(), "{:?}", reading.failures);
-    reading.manifests.into_iter().map(|it| it.object).collect()
-}
+use crate::support::examples::example_objects;
+use crate::support::objects::to_objects;
+use crate::support::world::World;
 
 fn cluster1() -> Vec<Object> {
-    parse_list(include_str!("../../../data/worlds/pxc-cluster1.json"))
-}
-
-pub(crate) fn recorded(objects: &[Object]) -> Inventory {
-    Inventory::from_objects(objects, Origin::Recorded)
-}
-
-pub(crate) fn manifests(objects: Vec<Value>) -> Inventory {
-    Inventory::from_objects(&to_objects(objects), Origin::Manifests)
-}
-
-pub(crate) fn to_objects(objects: Vec<Value>) -> Vec<Object> {
-    objects.into_iter().map(|it| Object::new(it).unwrap()).collect()
+    World::from_yaml(include_str!("../../../data/worlds/pxc-cluster1.json")).to_objects()
 }
 
 pub(crate) fn group<'i>(inventory: &'i Inventory, name: &str) -> &'i Group {
@@ -74,7 +50,7 @@ const CLUSTER1: &str = "PerconaXtraDBCluster percona/cluster1";
 
 #[test]
 fn recorded_xtradb_cluster_is_fully_recognized() {
-    let inventory = recorded(&cluster1());
+    let inventory = Inventory::from_objects(&cluster1(), Origin::Recorded);
     assert_eq!(group_names(&inventory), [CLUSTER1, "StatefulSet percona/cluster1-haproxy"]);
     let group = group(&inventory, CLUSTER1);
     let members = ["cluster1-pxc-0", "cluster1-pxc-1", "cluster1-pxc-2"];
@@ -95,7 +71,7 @@ fn recorded_xtradb_cluster_is_fully_recognized() {
 
 #[test]
 fn pdbs_of_recorded_cluster_require_all_pods_but_one() {
-    let inventory = recorded(&cluster1());
+    let inventory = Inventory::from_objects(&cluster1(), Origin::Recorded);
     let budgets = inventory.budgets().iter();
     let budgets: Vec<_> = budgets.map(|it| (&*it.name, it.pods.len(), it.min_healthy)).collect();
     assert_eq!(budgets, [("cluster1-haproxy", 2, 1), ("cluster1-pxc", 3, 2)]);
@@ -105,7 +81,7 @@ fn pdbs_of_recorded_cluster_require_all_pods_but_one() {
 fn members_without_custom_resource_are_an_unhealthy_database() {
     let mut objects = cluster1();
     objects.retain(|it| it.reference().kind != "PerconaXtraDBCluster");
-    let inventory = recorded(&objects);
+    let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let database = database(&inventory, CLUSTER1);
     assert_eq!(database.unhealthy.as_deref(), Some("its custom resource is not in the inventory"));
     assert_eq!(database.quorum, Quorum::Majority(3));
@@ -115,7 +91,7 @@ fn members_without_custom_resource_are_an_unhealthy_database() {
 
 #[test]
 fn example_world_databases_are_recognized() {
-    let inventory = recorded(&example_objects());
+    let inventory = World::example().inventory();
     let databases = inventory.groups().filter(|(_, group)| group.database.is_some());
     let databases: Vec<String> = databases.map(|(_, group)| group.to_string()).collect();
     assert_eq!(
@@ -135,7 +111,7 @@ fn example_world_databases_are_recognized() {
 
 #[test]
 fn example_xtradb_cluster_is_ready() {
-    let inventory = recorded(&example_objects());
+    let inventory = World::example().inventory();
     let database = database(&inventory, CLUSTER1);
     assert_eq!(database.unhealthy, None);
     assert_eq!(database.busy, None);
@@ -145,7 +121,7 @@ fn example_xtradb_cluster_is_ready() {
 
 #[test]
 fn cnpg_cluster_has_known_primary_and_synchronous_standby() {
-    let inventory = recorded(&example_objects());
+    let inventory = World::example().inventory();
     let name = "Cluster databases/pg-eu";
     let database = database(&inventory, name);
     assert_eq!(writers(&inventory, name), ["pg-eu-1"]);
@@ -159,7 +135,7 @@ fn cnpg_cluster_has_known_primary_and_synchronous_standby() {
 
 #[test]
 fn bitnami_chart_has_no_automatic_failover() {
-    let inventory = recorded(&example_objects());
+    let inventory = World::example().inventory();
     let name = "StatefulSet default/mysql";
     let database = database(&inventory, name);
     assert_eq!(group(&inventory, name).size, 3);
@@ -188,7 +164,7 @@ fn pods_are_inferred_from_manifests() {
         "metadata": {"name": "api", "namespace": "web"},
         "spec": {"replicas": 4, "template": {"metadata": {"labels": {"app": "api"}}}}
     }));
-    let inventory = manifests(objects);
+    let inventory = World::new(objects).declared_inventory();
     assert!(inventory.assumed());
     assert_eq!(
         group_names(&inventory),
@@ -220,7 +196,7 @@ fn no_pods_are_inferred_for_a_controller_with_a_recorded_pod() {
         json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": "s-0", "namespace": "db", "ownerReferences": [owner]}}),
     ];
-    let inventory = manifests(objects);
+    let inventory = World::new(objects).declared_inventory();
     assert_eq!(inventory.pods().len(), 1);
     assert_eq!(group(&inventory, "StatefulSet db/s").size, 3);
     assert!(!inventory.assumed());
@@ -232,7 +208,7 @@ fn finished_job_pods_are_selectable_but_not_members() {
     let metadata = json!({"name": "j-x", "namespace": "db", "ownerReferences": [owner]});
     let objects = to_objects(vec![json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata,
         "status": {"phase": "Succeeded"}})]);
-    let inventory = recorded(&objects);
+    let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let job = group(&inventory, "Job db/j");
     assert!(job.members.is_empty());
     assert_eq!(job.size, 0);
@@ -241,7 +217,7 @@ fn finished_job_pods_are_selectable_but_not_members() {
 
 #[test]
 fn marked_pods_are_not_healthy() {
-    let mut inventory = recorded(&cluster1());
+    let mut inventory = Inventory::from_objects(&cluster1(), Origin::Recorded);
     let pod = inventory.find_pod("percona", "cluster1-pxc-1").unwrap();
     inventory.mark_unhealthy(&[pod]);
     assert_eq!(inventory.pods().filter(|(_, pod)| !pod.healthy).count(), 1);
@@ -294,7 +270,7 @@ fn inferred_pods_may_run_on_any_node() {
     let set = json!({"apiVersion": "apps/v1", "kind": "StatefulSet",
         "metadata": {"name": "s", "namespace": "db"}, "spec": {"replicas": 3}});
     let hit = |objects: Vec<Value>| {
-        let inventory = manifests(objects);
+        let inventory = World::new(objects).declared_inventory();
         let target = NodeTarget {
             nodes: Some(NodeQuery {
                 names: vec!["n1".to_owned()],
@@ -322,7 +298,7 @@ fn pod_on_missing_node_is_unhealthy() {
     };
     let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "n1"}});
     let healthy = |objects: Vec<Value>| {
-        let inventory = recorded(&to_objects(objects));
+        let inventory = World::new(objects).inventory();
         let healthy = inventory.pods().map(|(_, pod)| pod.healthy);
         healthy.collect::<Vec<_>>()
     };
@@ -337,7 +313,7 @@ fn permanently_failed_pod_is_not_a_member() {
     let pod = |restart: &str| {
         let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "test", "namespace": "db"},
             "spec": {"restartPolicy": restart}, "status": {"phase": "Failed"}});
-        let inventory = recorded(&to_objects(vec![pod]));
+        let inventory = World::new([pod]).inventory();
         let group = group(&inventory, "Pod db/test");
         (group.size, group.members.len())
     };
@@ -361,7 +337,7 @@ fn daemon_set_gets_one_inferred_pod_per_node() {
     let node = |name: &str| json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name}});
     let spec = json!({"template": {"metadata": {"labels": {"app": "agent"}}}});
     let agent = db_object("apps/v1", "DaemonSet", "agent", &spec);
-    let inventory = manifests(vec![node("n1"), node("n2"), agent]);
+    let inventory = World::new([node("n1"), node("n2"), agent]).declared_inventory();
     let hosted: Vec<usize> = inventory.nodes().map(|(_, it)| it.pods.len()).collect();
     assert_eq!(hosted, [1, 1]);
     assert_eq!(inventory.pods().len(), 2);
@@ -374,14 +350,14 @@ fn suspended_job_and_hibernated_cluster_have_no_pods() {
         let job = db_object("batch/v1", "Job", "job", &spec);
         let mut cluster = db_object(CNPG, "Cluster", "pg", &json!({"instances": 1}));
         cluster["metadata"]["annotations"] = json!({"cnpg.io/hibernation": hibernation});
-        assert_eq!(manifests(vec![job, cluster]).pods().len(), pods);
+        assert_eq!(World::new([job, cluster]).declared_inventory().pods().len(), pods);
     }
 }
 
 #[test]
 fn inferred_mariadb_pods_use_the_configured_service_account() {
     let spec = json!({"replicas": 1, "serviceAccountName": "own"});
-    let inventory = manifests(vec![db_object(MARIADB, "MariaDB", "m", &spec)]);
+    let inventory = World::new([db_object(MARIADB, "MariaDB", "m", &spec)]).declared_inventory();
     assert_eq!(inventory.pod(PodId(0)).service_account.as_str(), "own");
 }
 
@@ -391,7 +367,7 @@ fn inferred_percona_server_labels_depend_on_cr_version() {
     for (version, expected) in rows {
         let spec = json!({"crVersion": version, "mysql": {"size": 1}});
         let server = db_object("ps.percona.com/v1", "PerconaServerMySQL", "ps", &spec);
-        let inventory = manifests(vec![server]);
+        let inventory = World::new([server]).declared_inventory();
         let keys = ["app.kubernetes.io/name", "app.kubernetes.io/component"];
         assert_eq!(keys.map(|key| inventory.pod(PodId(0)).label(key)), expected);
     }
@@ -408,7 +384,7 @@ fn object_store_backups_are_looked_up_by_server_name() {
     }});
     let mut cluster = db_object(CNPG, "Cluster", "pg", &spec);
     cluster["status"] = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}]});
-    let inventory = recorded(&to_objects(vec![cluster, store]));
+    let inventory = World::new([cluster, store]).inventory();
     assert_eq!(database(&inventory, "Cluster db/pg").backup, backup_at(MORNING));
 }
 
@@ -420,7 +396,7 @@ fn mariadb_bootstrap_snapshot_is_a_backup_while_ready_to_use() {
         let mut snapshot = db_object(version, "VolumeSnapshot", "first", &json!({}));
         snapshot["status"] = json!({"readyToUse": ready, "creationTime": MORNING});
         let inventory =
-            recorded(&to_objects(vec![db_object(MARIADB, "MariaDB", "m", &spec), snapshot]));
+            World::new([db_object(MARIADB, "MariaDB", "m", &spec), snapshot]).inventory();
         assert_eq!(database(&inventory, "MariaDB db/m").backup, expected);
     }
 }
@@ -441,7 +417,8 @@ fn mariadb_failover_follows_embedded_or_referenced_max_scale() {
         spec[field] = value.clone();
         let mut proxy = db_object(MARIADB, "MaxScale", "m-maxscale", &auto_failover);
         proxy["metadata"]["namespace"] = json!(namespace);
-        let inventory = manifests(vec![db_object(MARIADB, "MariaDB", "m", &spec), proxy]);
+        let inventory =
+            World::new([db_object(MARIADB, "MariaDB", "m", &spec), proxy]).declared_inventory();
         let standbys = &database(&inventory, "MariaDB db/m").standbys;
         assert_eq!(standbys.len(), expected, "{field} {namespace}");
     }
@@ -456,7 +433,7 @@ fn zalando_members_must_have_all_configured_cluster_labels() {
         pod["metadata"]["labels"] = json!({"cluster-name": "pg", "a": "1", "b": b});
         pod
     };
-    let inventory = recorded(&to_objects(vec![config, pod("pg-0", "2"), pod("other", "3")]));
+    let inventory = World::new([config, pod("pg-0", "2"), pod("other", "3")]).inventory();
     let members = &group(&inventory, "postgresql db/pg").members;
     assert_eq!(names(&inventory, members), ["pg-0"]);
 }

@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 use firebreak::model::inventory::{Database, Inventory, LastBackup, Quorum, Writer};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::clusters::{
-    backup_at, database, group, manifests, names, recorded, to_objects, writers,
-};
+use crate::model::inventory::clusters::{backup_at, database, group, names, writers};
+use crate::support::world::World;
 
 /// Builds the three-instance CloudNativePG cluster `pg`. `overrides` maps field paths to values.
 fn cluster(overrides: &Value) -> Value {
@@ -29,7 +28,7 @@ fn set(object: &mut Value, values: &Value) {
 
 /// Returns the database for a recorded cluster `pg` with these overrides.
 fn recorded_database(overrides: &Value) -> Database {
-    let expanded = manifests(vec![cluster(&json!({}))]);
+    let expanded = World::new([cluster(&json!({}))]).declared_inventory();
     let pods = expanded.pods().map(|(_, pod)| {
         let labels: BTreeMap<&str, &str> = pod.labels.iter().collect();
         let name = pod.name.as_str();
@@ -37,8 +36,8 @@ fn recorded_database(overrides: &Value) -> Database {
         json!({"apiVersion": "v1", "kind": "Pod",
             "metadata": {"name": name, "namespace": namespace, "labels": labels}})
     });
-    let objects = std::iter::once(cluster(overrides)).chain(pods).collect();
-    database(&recorded(&to_objects(objects)), "Cluster db/pg").clone()
+    let objects = std::iter::once(cluster(overrides)).chain(pods);
+    database(&World::new(objects).inventory(), "Cluster db/pg").clone()
 }
 
 #[test]
@@ -107,8 +106,8 @@ fn backup(name: &str, phase: &str, stopped: &str) -> Value {
 fn only_a_completed_backup_of_this_cluster_counts() {
     let created = json!({"metadata/creationTimestamp": "2026-11-01T00:00:00Z", "status": {}});
     let with_backups = |backups: Vec<Value>| {
-        let objects = std::iter::once(cluster(&created)).chain(backups).collect();
-        let inventory = recorded(&to_objects(objects));
+        let objects = std::iter::once(cluster(&created)).chain(backups);
+        let inventory = World::new(objects).inventory();
         let database = database(&inventory, "Cluster db/pg");
         (database.backup.clone(), database.busy.clone())
     };
@@ -141,7 +140,8 @@ fn stateful_set(name: &str, labels: &Value, container: &Value, with_pvc: bool) -
 #[test]
 fn stateful_set_is_detected_by_label_port_or_image() {
     let detect = |labels: &Value, container: &Value, with_pvc| {
-        let inventory = manifests(stateful_set("s", labels, container, with_pvc));
+        let inventory =
+            World::new(stateful_set("s", labels, container, with_pvc)).declared_inventory();
         let database = group(&inventory, "StatefulSet db/s").database.clone();
         database.map(|it| (it.engine, it.recognised_by))
     };
@@ -170,7 +170,8 @@ fn stateful_set_is_detected_by_label_port_or_image() {
 #[test]
 fn without_role_labels_any_member_may_write_and_majority_is_needed() {
     let detect = |engine: &str| {
-        let inventory = manifests(stateful_set("s", &json!({"app": engine}), &json!({}), true));
+        let inventory = World::new(stateful_set("s", &json!({"app": engine}), &json!({}), true))
+            .declared_inventory();
         let found = database(&inventory, "StatefulSet db/s").clone();
         (found, inventory.find_pod("db", "s-0"))
     };
@@ -194,7 +195,7 @@ fn dynamic_role_label_identifies_primary_and_standbys() {
             "labels": labels, "ownerReferences": [owner]});
         objects.push(json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata}));
     }
-    let inventory = recorded(&to_objects(objects));
+    let inventory = World::new(objects).inventory();
     assert_eq!(writers(&inventory, "StatefulSet db/s"), ["s-1"]);
     let database = database(&inventory, "StatefulSet db/s");
     assert_eq!(names(&inventory, &database.standbys), ["s-0", "s-2"]);
@@ -206,7 +207,7 @@ fn mongodb_shards_are_separate_and_chart_voters_are_merged() {
     let names = |labels: [Value; 2], with_pvc| {
         let sets = ["rs0", "rs1"].iter().zip(labels);
         let sets = sets.flat_map(|(name, it)| stateful_set(name, &it, &json!({}), with_pvc));
-        let inventory = manifests(sets.collect());
+        let inventory = World::new(sets).declared_inventory();
         let databases = inventory.groups().filter_map(|(_, group)| {
             let database = group.database.as_ref()?;
             Some((group.name.to_string(), database.quorum, database.standbys.len()))
@@ -228,12 +229,13 @@ fn mongodb_shards_are_separate_and_chart_voters_are_merged() {
 /// and annotations.
 fn deployment_database(labels: &Value, annotations: &Value) -> Option<Database> {
     let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "d"}});
-    let inventory = manifests(vec![json!({
+    let inventory = World::new([json!({
         "apiVersion": "apps/v1", "kind": "Deployment",
         "metadata": {"name": "d", "namespace": "db", "annotations": annotations},
         "spec": {"template": {"metadata": {"labels": labels},
             "spec": {"containers": [{"name": "c"}], "volumes": [volume]}}}
-    })]);
+    })])
+    .declared_inventory();
     group(&inventory, "Deployment db/d").database.as_deref().cloned()
 }
 
@@ -260,7 +262,7 @@ fn distributed_database_needs_all_members_but_one() {
     let quorum = |size: u32| {
         let mut objects = stateful_set("s", &json!({"app": "cassandra"}), &json!({}), true);
         objects[0]["spec"]["replicas"] = json!(size);
-        database(&manifests(objects), "StatefulSet db/s").quorum
+        database(&World::new(objects).declared_inventory(), "StatefulSet db/s").quorum
     };
     let needs: Vec<u32> = (1..=6).map(|size| quorum(size).needs()).collect();
     assert_eq!(needs, [1, 2, 2, 3, 4, 5]);
@@ -271,14 +273,14 @@ fn distributed_database_needs_all_members_but_one() {
 fn database_scaled_to_zero_is_paused() {
     let mut objects = stateful_set("s", &json!({"app": "mysql"}), &json!({}), true);
     objects[0]["spec"]["replicas"] = json!(0);
-    let inventory = recorded(&to_objects(objects.clone()));
+    let inventory = World::new(objects.clone()).inventory();
     let found = group(&inventory, "StatefulSet db/s");
     assert_eq!((found.size, found.members.len()), (0, 0));
     assert!(found.database.as_ref().unwrap().paused);
     // An operator's StatefulSet without pods is not a separate database.
     objects[0]["metadata"]["ownerReferences"] =
         json!([{"apiVersion": "x.io/v1", "kind": "X", "name": "x", "controller": true}]);
-    assert_eq!(recorded(&to_objects(objects)).groups().len(), 0);
+    assert_eq!(World::new(objects).inventory().groups().len(), 0);
 }
 
 /// Returns the inventory and the database for the three-member XtraDB cluster `c1` behind HAProxy.
@@ -301,7 +303,7 @@ fn xtradb(overrides: &Value, related: Vec<Value>) -> (Inventory, Database) {
             "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]}}));
     }
     objects.extend(related);
-    let inventory = recorded(&to_objects(objects));
+    let inventory = World::new(objects).inventory();
     let found = database(&inventory, "PerconaXtraDBCluster db/c1").clone();
     (inventory, found)
 }
@@ -375,7 +377,7 @@ fn barman_plugin_backups_count_only_while_wal_is_archived() {
     let backup_state = |archiving: &str| {
         let condition = json!([{"type": "ContinuousArchiving", "status": archiving}]);
         let cluster = cluster(&json!({"spec/plugins": [plugin], "status/conditions": condition}));
-        let inventory = recorded(&to_objects(vec![cluster, store.clone()]));
+        let inventory = World::new([cluster, store.clone()]).inventory();
         let found = database(&inventory, "Cluster db/pg");
         (found.backup.clone(), found.point_in_time)
     };

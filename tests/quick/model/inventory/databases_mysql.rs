@@ -5,9 +5,9 @@ use firebreak::base::object::Object;
 use firebreak::model::inventory::{Database, Inventory, Origin, Quorum, Writer};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::clusters::{
-    database, group, manifests, names, to_objects, writers,
-};
+use crate::model::inventory::clusters::{database, group, names, writers};
+use crate::support::objects::to_objects;
+use crate::support::world::World;
 
 fn cluster(spec: &Value) -> Value {
     json!({"apiVersion": "mysql.oracle.com/v2", "kind": "InnoDBCluster",
@@ -28,7 +28,7 @@ fn sizes(inventory: &Inventory) -> Vec<String> {
 }
 
 fn infer_database(resource: Value, name: &str) -> (Inventory, Database) {
-    let inventory = manifests(vec![resource]);
+    let inventory = World::new([resource]).declared_inventory();
     let found = database(&inventory, name).clone();
     (inventory, found)
 }
@@ -36,7 +36,7 @@ fn infer_database(resource: Value, name: &str) -> (Inventory, Database) {
 #[test]
 fn innodb_cluster_members_exclude_routers_and_read_replicas() {
     let spec = json!({"instances": 3, "readReplicas": [{"name": "eu", "instances": 2}]});
-    let inventory = manifests(vec![cluster(&spec)]);
+    let inventory = World::new([cluster(&spec)]).declared_inventory();
     let expected =
         ["Deployment db/shop-router: 1", "InnoDBCluster db/shop: 3", "StatefulSet db/shop-eu: 2"];
     assert_eq!(sizes(&inventory), expected);
@@ -51,17 +51,18 @@ fn innodb_cluster_members_exclude_routers_and_read_replicas() {
 
 #[test]
 fn innodb_cluster_defaults_to_one_server_and_one_router() {
-    let inventory = manifests(vec![cluster(&json!({}))]);
+    let inventory = World::new([cluster(&json!({}))]).declared_inventory();
     let expected = ["Deployment db/shop-router: 1", "InnoDBCluster db/shop: 1"];
     assert_eq!(sizes(&inventory), expected);
-    let without = manifests(vec![cluster(&json!({"router": {"instances": 0}}))]);
+    let without = World::new([cluster(&json!({"router": {"instances": 0}}))]).declared_inventory();
     assert_eq!(sizes(&without), ["InnoDBCluster db/shop: 1"]);
 }
 
 #[test]
 fn user_pod_labels_do_not_override_operator_labels() {
     let labels = json!({"team": "shop", "component": "web", "mysql.oracle.com/cluster": "other"});
-    let inventory = manifests(vec![cluster(&json!({"instances": 2, "podLabels": labels}))]);
+    let inventory =
+        World::new([cluster(&json!({"instances": 2, "podLabels": labels}))]).declared_inventory();
     assert_eq!(group(&inventory, "InnoDBCluster db/shop").members.len(), 2);
     let pod = inventory.find_pod("db", "shop-1").unwrap();
     assert_eq!(inventory.pod(pod).label("team"), "shop");
@@ -121,7 +122,7 @@ fn a_maxscale_and_its_exporter_are_workloads() {
     let proxy = json!({"apiVersion": "k8s.mariadb.com/v1alpha1", "kind": "MaxScale",
         "metadata": {"name": "proxy", "namespace": "db"},
         "spec": {"replicas": 2, "metrics": {"enabled": true}}});
-    let inventory = manifests(vec![proxy]);
+    let inventory = World::new([proxy]).declared_inventory();
     let expected = ["Deployment db/proxy-metrics: 1", "StatefulSet db/proxy: 2"];
     assert_eq!(sizes(&inventory), expected);
     assert!(inventory.groups().all(|(_, group)| group.database.is_none()));
@@ -148,7 +149,7 @@ fn mariadb_schedules_come_from_backups_that_reference_it() {
         ),
         backup("PhysicalBackup", "once", with_schedule(json!({}))),
     ];
-    let inventory = manifests(objects);
+    let inventory = World::new(objects).declared_inventory();
     let found = database(&inventory, "MariaDB db/shop");
     let daily = ("0 3 * * *".to_owned(), None);
     let dump = ("0 2 * * *".to_owned(), Some("Europe/Paris".to_owned()));

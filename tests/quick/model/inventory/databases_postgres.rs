@@ -4,9 +4,8 @@
 use firebreak::model::inventory::{Inventory, Writer};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::clusters::{
-    database, group, manifests, names, recorded, to_objects, writers,
-};
+use crate::model::inventory::clusters::{database, group, names, writers};
+use crate::support::world::World;
 
 /// Lists every database and workload with its number of members.
 fn groups(inventory: &Inventory) -> Vec<String> {
@@ -35,7 +34,7 @@ fn members_and_auxiliary_workloads_are_inferred_per_operator() {
     let sets = json!([{"name": "a", "replicas": 2}, {"name": "b"}]);
     let spec = json!({"instances": sets, "backups": repos});
     assert_eq!(
-        groups(&manifests(percona(&spec))),
+        groups(&World::new(percona(&spec)).declared_inventory()),
         [
             "Deployment db/c-pgbouncer: 1",
             "PerconaPGCluster db/c: 3",
@@ -43,18 +42,18 @@ fn members_and_auxiliary_workloads_are_inferred_per_operator() {
         ]
     );
     assert_eq!(
-        groups(&manifests(crunchy(&spec))),
+        groups(&World::new(crunchy(&spec)).declared_inventory()),
         ["PostgresCluster db/c: 3", "StatefulSet db/c-repo-host: 1"]
     );
     let proxied = json!({"instances": sets, "proxy": {"pgBouncer": {"replicas": 2}}});
     assert_eq!(
-        groups(&manifests(crunchy(&proxied))),
+        groups(&World::new(crunchy(&proxied)).declared_inventory()),
         ["Deployment db/c-pgbouncer: 2", "PostgresCluster db/c: 3"]
     );
     let pooled = json!({"numberOfInstances": 2, "enableConnectionPooler": true,
         "enableReplicaConnectionPooler": true, "connectionPooler": {"numberOfInstances": 3}});
     assert_eq!(
-        groups(&manifests(zalando(&pooled))),
+        groups(&World::new(zalando(&pooled)).declared_inventory()),
         ["Deployment db/c-pooler: 3", "Deployment db/c-pooler-repl: 3", "postgresql db/c: 2",]
     );
 }
@@ -63,15 +62,15 @@ fn members_and_auxiliary_workloads_are_inferred_per_operator() {
 fn paused_cluster_has_no_pods_and_keeps_its_size() {
     let sets = json!([{"replicas": 3}]);
     let off = [
-        manifests(percona(&json!({"instances": sets, "pause": true}))),
-        manifests(crunchy(&json!({"instances": sets, "shutdown": true}))),
+        World::new(percona(&json!({"instances": sets, "pause": true}))).declared_inventory(),
+        World::new(crunchy(&json!({"instances": sets, "shutdown": true}))).declared_inventory(),
     ];
     for inventory in &off {
         let (_, group) = inventory.groups().next().unwrap();
         assert_eq!((group.members.len(), group.size), (0, 3), "{group}");
         assert!(group.database.as_ref().unwrap().paused, "{group}");
     }
-    let none = manifests(zalando(&json!({"numberOfInstances": 0})));
+    let none = World::new(zalando(&json!({"numberOfInstances": 0}))).declared_inventory();
     assert_eq!(groups(&none), ["postgresql db/c: 0"]);
 }
 
@@ -84,7 +83,7 @@ fn first_inferred_member_has_the_operators_leader_label() {
         (crunchy(&spec), "PostgresCluster db/c", role, "master"),
         (zalando(&spec), "postgresql db/c", "spilo-role", "master"),
     ] {
-        let inventory = manifests(objects);
+        let inventory = World::new(objects).declared_inventory();
         let found = database(&inventory, name);
         assert_eq!(found.standbys.len(), 1, "{name}");
         let leader = inventory.find_pod("db", writers(&inventory, name)[0]);
@@ -115,7 +114,7 @@ fn primary_is_unknown_if_leader_is_unready_and_a_replica_is_ready() {
         (cnpg, ("cnpg.io/instanceRole", "primary"), "Cluster db/c"),
     ] {
         let is_known = |serving| {
-            let inventory = recorded(&to_objects(members(&labels, role_label, primary, serving)));
+            let inventory = World::new(members(&labels, role_label, primary, serving)).inventory();
             matches!(database(&inventory, name).writer, Writer::Known(_))
         };
         assert!(is_known([true, true, false]), "{name}");
@@ -132,7 +131,7 @@ fn recorded_members_are_not_inferred_again() {
         "postgres-operator.crunchydata.com/data": "postgres"});
     objects.push(json!({"apiVersion": "v1", "kind": "Pod",
         "metadata": {"name": "c-00-wxyz-0", "namespace": "db", "labels": labels}}));
-    let inventory = manifests(objects);
+    let inventory = World::new(objects).declared_inventory();
     let group = group(&inventory, "PostgresCluster db/c");
     assert_eq!(names(&inventory, &group.members), ["c-00-wxyz-0"]);
     assert_eq!(group.size, 2);
@@ -141,9 +140,10 @@ fn recorded_members_are_not_inferred_again() {
 #[test]
 fn size_falls_back_to_the_pod_count() {
     for odd in [json!({}), json!({"instances": {}}), json!({"instances": []}), json!(7)] {
-        let inventory = manifests(crunchy(&odd));
+        let inventory = World::new(crunchy(&odd)).declared_inventory();
         assert_eq!(group(&inventory, "PostgresCluster db/c").size, 0, "{odd}");
     }
-    let inventory = manifests(crunchy(&json!({"instances": [7, {"replicas": "x"}, null]})));
+    let inventory = World::new(crunchy(&json!({"instances": [7, {"replicas": "x"}, null]})))
+        .declared_inventory();
     assert_eq!(group(&inventory, "PostgresCluster db/c").size, 3);
 }

@@ -11,10 +11,10 @@ use firebreak::model::inventory::{Inventory, Origin};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
-use super::clusters::{recorded, to_objects};
-use super::shipped_profiles::healthy_world;
-use crate::quick::guard::judge::spec::objects;
+use crate::support::objects::to_objects;
 use crate::support::source::source;
+use crate::support::systems::healthy_world;
+use crate::support::world::World;
 
 /// `tests/data/declared-members.yaml` describes the fields.
 #[derive(Deserialize)]
@@ -30,12 +30,14 @@ struct Installation {
 
 impl Installation {
     fn cluster(&self) -> Vec<Object> {
-        let Some(path) = &self.world else { return healthy_world(self.pods.as_ref().unwrap()) };
+        let Some(path) = &self.world else {
+            return healthy_world(self.pods.as_ref().unwrap()).to_objects();
+        };
         let text = source(path).text;
         let block = text
             .split_once("```yaml world")
             .and_then(|(_, rest)| rest.split_once('\n')?.1.split("```").next());
-        objects(block.unwrap_or(&text), path)
+        World::from_yaml(block.unwrap_or(&text)).to_objects()
     }
 
     fn manifests(&self, cluster: &[Object]) -> Vec<Object> {
@@ -59,7 +61,8 @@ fn verdict(
     labels: &Value,
     pods: usize,
 ) -> (bool, BTreeSet<String>) {
-    let mut policies = objects(include_str!("../../../../policies/default.yaml"), "default.yaml");
+    let mut policies =
+        World::from_yaml(include_str!("../../../../policies/default.yaml")).to_objects();
     // It would deny everything in the namespace of Rook.
     policies.retain(|policy| policy.reference().name != "default-system");
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
@@ -86,7 +89,7 @@ fn manifests_alone_give_the_verdicts_of_the_healthy_cluster() {
         let cluster = installation.cluster();
         let declared =
             Inventory::from_objects(&installation.manifests(&cluster), Origin::Manifests);
-        let healthy = recorded(&cluster);
+        let healthy = Inventory::from_objects(&cluster, Origin::Recorded);
         assert!(declared.pods().next().is_some(), "{name} has no members");
         for labels in selectors {
             for pods in [1, 2, 100] {
@@ -109,7 +112,7 @@ fn members_of_release(chart: &str, values: &Value) -> usize {
     let release = json!({"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease",
         "metadata": {"name": "orders", "namespace": "shop"},
         "spec": {"chart": {"spec": {"chart": chart}}, "values": values}});
-    Inventory::from_objects(&to_objects(vec![release]), Origin::Manifests).pods().count()
+    World::new([release]).declared_inventory().pods().count()
 }
 
 #[test]
@@ -126,9 +129,9 @@ fn subchart_gets_no_replicas_that_its_values_do_not_ask_for() {
 #[test]
 fn no_member_is_assumed_beside_real_pods() {
     let path = "tests/data/assessment/backup-demanded-of-ceph-monitors/world.yaml";
-    let dump = objects(&source(path).text, path);
+    let dump = World::from_yaml(&source(path).text).to_objects();
     assert_eq!(
         Inventory::from_objects(&dump, Origin::Manifests).pods().count(),
-        recorded(&dump).pods().count()
+        Inventory::from_objects(&dump, Origin::Recorded).pods().count()
     );
 }

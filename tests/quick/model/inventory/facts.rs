@@ -8,38 +8,25 @@ use firebreak::api::policy::GROUP;
 use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request};
 use firebreak::cli::commands::snapshot::to_yaml;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::cluster::k8s::review;
 use firebreak::guard::judge::{Decision, Verdict, judge};
-use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{
-    ClusterCache, Inventory, Origin, families, find_live, trim_for_recording, watched_group_kinds,
-    watched_kinds,
+    ClusterCache, Inventory, families, trim_for_recording, watched_group_kinds, watched_kinds,
 };
 use serde_json::{Value, json};
 
+use crate::support::examples::{default_policies, example_objects, example_requests};
+use crate::support::objects::object;
 use crate::support::upstream;
-
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
-
-pub(crate) fn example_world() -> Vec<Object> {
-    let manifests = examples::world().unwrap().into_iter();
-    manifests.map(|manifest| manifest.object).collect()
-}
-
-fn parse_list(text: &str) -> Vec<Object> {
-    let list: Value = serde_json::from_str(text).unwrap();
-    let items = list["items"].as_array().unwrap().iter();
-    items.map(|item| object(item.clone())).collect()
-}
+use crate::support::world::World;
 
 /// Returns the recorded worlds in the repository.
 fn worlds() -> Vec<Vec<Object>> {
-    vec![example_world(), parse_list(include_str!("../../../data/worlds/pxc-cluster1.json"))]
+    vec![
+        example_objects(),
+        World::from_yaml(include_str!("../../../data/worlds/pxc-cluster1.json")).to_objects(),
+    ]
 }
 
 /// Returns the recorded worlds in the upstream data.
@@ -50,38 +37,11 @@ fn upstream_worlds() -> Vec<Vec<Object>> {
     paths.sort();
     assert!(!paths.is_empty(), "no upstream worlds found");
     let texts = paths.iter().map(|it| fs::read_to_string(it).unwrap());
-    texts.map(|text| parse_list(&text)).collect()
+    texts.map(|text| World::from_yaml(&text).to_objects()).collect()
 }
 
-pub(crate) fn policies() -> PolicySet {
-    let reading = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
-    let policies: Vec<Object> = reading.manifests.into_iter().map(|it| it.object).collect();
-    PolicySet::compile(&policies).unwrap()
-}
-
-/// Returns the admission request of each example, with its file name.
-pub(crate) fn requests() -> Vec<(String, Request)> {
-    let examples = examples::examples().unwrap().into_iter();
-    let request = |it: examples::Example| {
-        let body = it.review.to_string();
-        (it.file.clone(), review::read(body.as_bytes()).unwrap().1)
-    };
-    examples.map(request).collect()
-}
-
-/// Builds the inventory of a recorded world, including its live chaos.
 fn recorded(objects: &[Object]) -> Inventory {
-    let inventory = Inventory::from_objects(objects, Origin::Recorded);
-    let live = find_live(objects, &inventory);
-    inventory.with_live(live)
-}
-
-pub(crate) fn watched_cluster(objects: &[Object]) -> ClusterCache {
-    let mut cluster = ClusterCache::default();
-    for object in objects {
-        cluster.put(object.clone());
-    }
-    cluster
+    World::from_objects(objects).live_inventory()
 }
 
 fn assert_same(one: &Inventory, other: &Inventory) {
@@ -137,12 +97,12 @@ fn dropped_fields_do_not_affect_inventory_or_verdicts_in_upstream_worlds() {
 }
 
 fn check_dropped_fields(worlds: &[Vec<Object>]) {
-    let policies = policies();
-    let requests = requests();
+    let policies = default_policies();
+    let requests = example_requests();
     for world in worlds {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
-        let quiet = watched_cluster(world);
-        let loud = watched_cluster(&noisy);
+        let quiet = World::from_objects(world).cache();
+        let loud = World::from_objects(&noisy).cache();
         let quiet = quiet.inventory();
         let loud = loud.inventory();
         assert!(quiet.pods().eq(loud.pods()));
@@ -174,7 +134,7 @@ fn check_watched_equals_recorded(worlds: &[Vec<Object>]) {
         let expected = recorded(world);
         let mut shuffled = world.clone();
         rng.shuffle(&mut shuffled);
-        let mut cluster = watched_cluster(&shuffled);
+        let mut cluster = World::from_objects(&shuffled).cache();
         assert_same(&cluster.inventory(), &expected);
         // Remove and re-add half of the objects, put the rest again, and add and remove a stray
         // pod.
@@ -209,7 +169,7 @@ fn check_trimmed_objects(worlds: &[Vec<Object>]) {
         let noisy: Vec<Object> = world.iter().map(noisy).collect();
         let excerpts: Vec<Object> = noisy.iter().filter_map(trim_for_recording).collect();
         assert_same(&recorded(&excerpts), &recorded(&noisy));
-        assert_same(&watched_cluster(&excerpts).inventory(), &recorded(&noisy));
+        assert_same(&World::from_objects(&excerpts).cache().inventory(), &recorded(&noisy));
         let again: Vec<Object> = excerpts.iter().filter_map(trim_for_recording).collect();
         assert_eq!(again, excerpts);
         let mut text = String::new();
@@ -332,7 +292,7 @@ fn check_relist(worlds: &[Vec<Object>]) {
         for (group, kind) in kinds {
             let of_kind = world.iter().filter(|it| it.is(group, kind)).cloned();
             let of_kind: Vec<Object> = of_kind.collect();
-            cluster.replace_kind(group, kind, watched_cluster(&of_kind));
+            cluster.replace_kind(group, kind, World::from_objects(&of_kind).cache());
         }
         assert_same(&cluster.inventory(), &expected);
         assert_eq!(cluster.count("", "Pod"), expected.pods().len());
@@ -344,7 +304,7 @@ fn check_relist(worlds: &[Vec<Object>]) {
 #[test]
 fn reservations_count_in_addition_to_live_chaos() {
     let kill = request_named("api-pod-kill");
-    let mut objects = example_world();
+    let mut objects = example_objects();
     objects.push(kill.object.clone().unwrap());
     let inventory = recorded(&objects);
     assert_eq!(inventory.active().len(), 1);
@@ -390,7 +350,7 @@ fn removed_objects_are_neither_counted_nor_recorded() {
 }
 
 fn request_named(name: &str) -> Request {
-    let mut all = requests().into_iter();
+    let mut all = example_requests().into_iter();
     let found = all.find(|(file, _)| file.contains(name));
     found.unwrap_or_else(|| panic!("example {name} not found")).1
 }
@@ -423,11 +383,11 @@ fn injected(chaos: &Object, inventory: &Inventory) -> Object {
 
 #[test]
 fn updated_chaos_object_is_not_counted_twice() {
-    let world = example_world();
-    let policies = policies();
+    let world = example_objects();
+    let policies = default_policies();
     let inventory = recorded(&world);
     let mut rejudged = 0;
-    for (file, request) in requests() {
+    for (file, request) in example_requests() {
         let Some(chaos) = request.object.clone() else {
             continue;
         };
@@ -458,7 +418,7 @@ fn updated_chaos_object_is_not_counted_twice() {
 #[test]
 fn objects_with_the_same_name_differ_by_creation_time() {
     let chaos = request_named("api-pod-kill").object.unwrap();
-    let mut objects = example_world();
+    let mut objects = example_objects();
     let live = injected(&chaos, &recorded(&objects));
     objects.push(live.clone());
     let inventory = recorded(&objects);
@@ -503,7 +463,7 @@ fn every_kind_that_is_read_is_watched() {
 
 #[test]
 fn dropped_annotation_matches_any_selector_value() {
-    let mut objects = example_world();
+    let mut objects = example_objects();
     objects.retain(|it| !it.is("chaos-mesh.org", "PodChaos"));
     let chaos = |annotation: &str| {
         object(json!({

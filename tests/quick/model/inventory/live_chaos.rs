@@ -13,9 +13,7 @@ use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, LiveChaos, Origin, find_live};
 use serde_json::{Value, json};
 
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
+use crate::support::objects::{blast_radius_policy, object};
 
 fn pods() -> Vec<Object> {
     let pod = |index: usize| {
@@ -294,10 +292,7 @@ fn engine_is_counted_once() {
 
 /// Whether `user` creating `new` exceeds `maxConcurrent: 1`, given the `existing` objects.
 fn exceeds_concurrency(new: &Object, user: &str, existing: &[Object]) -> bool {
-    let policy = object(json!({
-        "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "alone"}, "spec": {"limits": {"maxConcurrent": 1}}
-    }));
+    let policy = object(blast_radius_policy("alone", &json!({"limits": {"maxConcurrent": 1}})));
     let policies = PolicySet::compile([&policy]).unwrap();
     let inventory = Inventory::from_objects(&pods(), Origin::Recorded);
     let live = find_live(existing, &inventory);

@@ -7,13 +7,12 @@ use firebreak::cli::inputs::examples::now;
 use firebreak::guard::blast::reaches;
 use firebreak::guard::judge::{Decision, applied_policies, judge};
 use firebreak::guard::ledger::{build_reservation, ledgers_for_verdict};
-use firebreak::guard::policy::{PolicySet, Violation};
-use firebreak::model::inventory::{ClusterCache, Inventory, Origin, find_live, may_inject};
+use firebreak::guard::policy::Violation;
+use firebreak::model::inventory::{Inventory, Origin, find_live, may_inject};
 use serde_json::{Value, json};
 
-fn object(value: Value) -> Object {
-    Object::new(value).unwrap()
-}
+use crate::support::objects::object;
+use crate::support::world::{World, policy_with_limits};
 
 /// Builds the three members of a database and their StatefulSet.
 fn database() -> Vec<Object> {
@@ -34,19 +33,8 @@ fn database() -> Vec<Object> {
     (0..3).map(member).chain([object(set)]).collect()
 }
 
-/// Builds the inventory of a watched cluster that has the database and the `extra` objects.
 fn world(extra: &[Object]) -> Inventory {
-    let mut cluster = ClusterCache::default();
-    for object in database().iter().chain(extra) {
-        cluster.put(object.clone());
-    }
-    cluster.inventory()
-}
-
-fn policies(limits: &Value) -> PolicySet {
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": limits}});
-    PolicySet::compile([&object(policy)]).unwrap()
+    World::from_objects(database().iter().chain(extra)).cache().inventory()
 }
 
 /// Builds a Job without labels.
@@ -74,7 +62,7 @@ fn running_workload_counts_against_other_experiments() {
         "spec": {"action": "pod-failure", "mode": "one", "duration": "5m",
             "selector": {"labelSelectors": {"app": "postgresql"}}}}));
     let request = Request::create(failure, User::named("engineer"));
-    let policies = policies(&json!({"minHealthy": 2}));
+    let policies = policy_with_limits(&json!({"minHealthy": 2}));
     for (script, status, expected) in rows {
         let verdict = judge(&world(&[job(script, status)]), &policies, &request, now());
         let explanation = verdict.explain();
@@ -123,7 +111,7 @@ fn pods_that_a_workload_may_hit_are_reserved() {
     let script = "kubectl delete pod pg-0";
     let request = Request::create(job(script, &Value::Null), User::named("engineer"));
     let world = world(&[]);
-    let policies = policies(&json!({"minHealthy": 2}));
+    let policies = policy_with_limits(&json!({"minHealthy": 2}));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
     assert_eq!(ledgers_for_verdict(&verdict, &world, &policies).len(), 1);
@@ -157,7 +145,7 @@ fn deletion_by_a_running_job_is_not_a_second_experiment() {
         "spec": {"restartPolicy": "Never", "containers": [{"name": "a"}]}});
     let running = job("kubectl delete pod pg-0", &json!({"active": 1}));
     let world = world(&[running, object(pod)]);
-    let policies = policies(&json!({"maxConcurrent": 1}));
+    let policies = policy_with_limits(&json!({"maxConcurrent": 1}));
     for (client_pod, expected) in [("clean-x7k2p", Decision::Allow), ("web-0", Decision::Deny)] {
         let request = deletion(client_pod);
         let verdict = judge(&world, &policies, &request, now());
@@ -179,8 +167,13 @@ fn job_of_a_run_may_delete_only_the_member_that_it_was_judged_to_take_down() {
                 "labels": {"batch.kubernetes.io/job-name": "clean", "firebreak.dev/run-uid": run}},
             "spec": {"restartPolicy": "Never", "containers": [{"name": "a"}]}});
         let world = world(&[object(running), object(pod)]);
-        judge(&world, &policies(&json!({"minHealthy": 3})), &deletion("clean-x7k2p"), now())
-            .decision
+        judge(
+            &world,
+            &policy_with_limits(&json!({"minHealthy": 3})),
+            &deletion("clean-x7k2p"),
+            now(),
+        )
+        .decision
     };
     assert_eq!(decision("db/pg-0", json!("Pod"), json!("4f1c")), Decision::Allow);
     assert_eq!(decision("db/pg-1", json!("Pod"), json!("4f1c")), Decision::Deny);
@@ -195,7 +188,7 @@ fn harmless_owned_job_is_neither_measured_nor_reserved() {
     job["metadata"]["ownerReferences"] = json!([owner]);
     let request = Request::create(object(job), User::named("engineer"));
     let world = world(&[]);
-    let policies = policies(&json!({"minHealthy": 3}));
+    let policies = policy_with_limits(&json!({"minHealthy": 3}));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
     assert!(applied_policies(&verdict, &request, &world, &policies, now()).is_empty());
@@ -213,7 +206,7 @@ fn deletion_belongs_to_bare_pod_but_not_to_same_named_chaos() {
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": metadata, "spec": {"action": "pod-failure", "mode": "one",
             "selector": {"labelSelectors": {"app": "postgresql"}}}});
-    let policies = policies(&json!({"maxConcurrent": 1}));
+    let policies = policy_with_limits(&json!({"maxConcurrent": 1}));
     for (client_pod, extra, expected) in [
         ("clean", None, Decision::Allow),
         ("pg-1", None, Decision::Deny),

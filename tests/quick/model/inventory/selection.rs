@@ -10,6 +10,8 @@ use firebreak::chaos::{
 };
 use firebreak::model::inventory::{Inventory, Origin, SelectionTime};
 
+use crate::support::world::World;
+
 fn pod(namespace: &str, name: &str, rest: &Value) -> Value {
     let mut pod = json!({
         "apiVersion": "v1", "kind": "Pod",
@@ -30,18 +32,13 @@ fn owned(namespace: &str, name: &str, kind: &str, owner: &str) -> Value {
     pod(namespace, name, &json!({"metadata": metadata}))
 }
 
-fn inventory(objects: Vec<Value>) -> Inventory {
-    let objects = objects.into_iter().map(|it| Object::new(it).unwrap());
-    Inventory::from_objects(&objects.collect::<Vec<_>>(), Origin::Recorded)
-}
-
 fn world() -> Inventory {
     let node = |name: &str| {
         json!({"apiVersion": "v1", "kind": "Node",
             "metadata": {"name": name, "labels": {"disk": name}}})
     };
     let on = |node: &str| json!({"spec": {"nodeName": node}});
-    inventory(vec![
+    World::new([
         node("n1"),
         node("n2"),
         pod("db", "a", &on("n1")),
@@ -50,6 +47,7 @@ fn world() -> Inventory {
         owned("web", "api-5d4f-x1", "ReplicaSet", "api-5d4f"),
         owned("web", "set-0", "StatefulSet", "set"),
     ])
+    .inventory()
 }
 
 fn names(inventory: &Inventory, query: PodQuery, view: SelectionTime) -> Vec<&str> {
@@ -157,10 +155,11 @@ fn namespace_missing_from_inventory_matches_any_annotation() {
 
 #[test]
 fn node_known_only_from_its_pods_matches_any_label() {
-    let world = inventory(vec![
+    let world = World::new([
         pod("db", "a", &json!({"spec": {"nodeName": "n2"}})),
         pod("db", "b", &json!({})),
-    ]);
+    ])
+    .inventory();
     let n2 = LabelSelector { requirements: vec![Requirement::equals("disk", "ssd")] };
     let nodes = NodeQuery { names: Vec::new(), labels: Some(n2), ..NodeQuery::default() };
     let query = PodQuery { nodes: Some(nodes), ..PodQuery::default() };
@@ -230,7 +229,7 @@ fn services() -> Vec<Value> {
 
 #[test]
 fn service_without_selector_resolves_to_database_by_name() {
-    let world = inventory([patroni_databases(), services()].concat());
+    let world = World::new([patroni_databases(), services()].concat()).inventory();
     let cases: &[(&str, &[&str])] = &[
         ("shop.db.svc", &["shop-1"]),
         ("10.96.0.20:5432", &["shop-1"]),
@@ -256,7 +255,7 @@ fn field_selectors_match_their_pod_fields() {
         "spec": {"restartPolicy": "Never", "schedulerName": "own", "serviceAccountName": "app"},
         "status": {"phase": "Running", "podIP": "10.0.0.9", "nominatedNodeName": "n2"}
     });
-    let world = inventory(vec![pod("db", "a", &fields), pod("db", "b", &json!({}))]);
+    let world = World::new([pod("db", "a", &fields), pod("db", "b", &json!({}))]).inventory();
     let rows = [
         (PodField::RestartPolicy, "Never"),
         (PodField::SchedulerName, "own"),

@@ -7,18 +7,12 @@ use firebreak::chaos;
 use firebreak::cli::inputs::examples;
 use firebreak::guard::judge::{Decision, judge};
 use firebreak::guard::policy::{PolicySet, Reason};
-use firebreak::model::inventory::{ClusterCache, Inventory, LastBackup, watched_kinds};
+use firebreak::model::inventory::{Inventory, LastBackup, watched_kinds};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::facts::{example_world, policies, watched_cluster};
-
-const LIST_ERROR: &str = "pods is forbidden";
-
-pub(crate) fn with_unlistable(cluster: &ClusterCache, group: &str, kind: &str) -> Inventory {
-    let mut cluster = cluster.clone();
-    cluster.set_list_error(group, kind, Some(LIST_ERROR.to_owned()));
-    cluster.inventory()
-}
+use crate::support::examples::{default_policies, example_objects};
+use crate::support::objects::blast_radius_policy;
+use crate::support::world::{LIST_ERROR, World, policy_with_limits, with_unlistable};
 
 fn chaos(selector: &Value) -> Request {
     let chaos = json!({
@@ -29,17 +23,9 @@ fn chaos(selector: &Value) -> Request {
     Request::create(Object::new(chaos).unwrap(), User::named("engineer"))
 }
 
-pub(crate) fn policy(limits: &Value) -> PolicySet {
-    let policy = json!({
-        "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": limits}
-    });
-    PolicySet::compile([&Object::new(policy).unwrap()]).unwrap()
-}
-
 #[test]
 fn unlistable_kind_never_blocks_the_eviction_of_a_healthy_replica() {
-    let mut world = example_world();
+    let mut world = example_objects();
     let owner = json!({"apiVersion": "mongodbcommunity.mongodb.com/v1", "kind": "MongoDBCommunity", "name": "docs", "controller": true});
     for index in 0..3 {
         let metadata = json!({"name": format!("docs-{index}"), "namespace": "databases", "labels": {"app": "docs"}, "ownerReferences": [owner]});
@@ -52,8 +38,9 @@ fn unlistable_kind_never_blocks_the_eviction_of_a_healthy_replica() {
             .unwrap(),
         );
     }
-    let cluster = watched_cluster(&world);
-    let set = policy(&json!({"respectBudgets": true, "database": {"state": "Healthy"}}));
+    let cluster = World::from_objects(&world).cache();
+    let set =
+        policy_with_limits(&json!({"respectBudgets": true, "database": {"state": "Healthy"}}));
     let evict = |inventory: &Inventory, name: &str| {
         let eviction = json!({"apiVersion": "policy/v1", "kind": "Eviction", "metadata": {"name": name, "namespace": "databases"}});
         let request = Request::create(Object::new(eviction).unwrap(), User::named("engineer"));
@@ -92,7 +79,7 @@ fn unlistable_kind_never_blocks_the_eviction_of_a_healthy_replica() {
 
 #[test]
 fn unlistable_target_or_chaos_kind_makes_inventory_unavailable() {
-    let cluster = watched_cluster(&example_world());
+    let cluster = World::example().cache();
     let api = json!({"namespaces": ["pake-api"], "labelSelectors": {"app": "pake-api"}});
     for (group, kind) in [
         ("", "Pod"),
@@ -106,7 +93,7 @@ fn unlistable_target_or_chaos_kind_makes_inventory_unavailable() {
         ("networking.k8s.io", "NetworkPolicy"),
     ] {
         let inventory = with_unlistable(&cluster, group, kind);
-        let verdict = judge(&inventory, &policies(), &chaos(&api), examples::now());
+        let verdict = judge(&inventory, &default_policies(), &chaos(&api), examples::now());
         let violation = &verdict.violations[0];
         assert_eq!(violation.reason, Reason::InventoryUnavailable, "{kind}");
         for expected in [kind, LIST_ERROR, "list", "watch"] {
@@ -117,10 +104,11 @@ fn unlistable_target_or_chaos_kind_makes_inventory_unavailable() {
 
 #[test]
 fn unlistable_pdbs_violate_respect_budgets() {
-    let cluster = watched_cluster(&example_world());
+    let cluster = World::example().cache();
     let inventory = with_unlistable(&cluster, "policy", "PodDisruptionBudget");
     let request = chaos(&json!({"namespaces": ["pake-api"]}));
-    let verdict = |limits| judge(&inventory, &policy(&limits), &request, examples::now());
+    let verdict =
+        |limits| judge(&inventory, &policy_with_limits(&limits), &request, examples::now());
     let found = verdict(json!({"respectBudgets": true}));
     assert_eq!(found.violations[0].reason, Reason::BudgetExceeded);
     let message = &found.violations[0].message;
@@ -130,7 +118,7 @@ fn unlistable_pdbs_violate_respect_budgets() {
 
 #[test]
 fn unlistable_backup_kind_makes_backup_unknown_and_database_busy() {
-    let cluster = watched_cluster(&example_world());
+    let cluster = World::example().cache();
     let known = cluster.inventory();
     let database = |inventory: &Inventory, kind: &str| {
         let mut groups = inventory.groups().map(|it| it.1);
@@ -170,10 +158,10 @@ fn unlistable_rbac_means_any_permission_is_assumed() {
             "subjects": [{"kind": "ServiceAccount", "name": "runner", "namespace": "web"}]
         })
     };
-    let mut objects = example_world();
+    let mut objects = example_objects();
     let more = [role, binding("RoleBinding", "web"), binding("ClusterRoleBinding", "")];
     objects.extend(more.map(|it| Object::new(it).unwrap()));
-    let cluster = watched_cluster(&objects);
+    let cluster = World::from_objects(&objects).cache();
     let job = Object::new(json!({
         "apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "x", "namespace": "web"},
         "spec": {"template": {"metadata": {"labels": {"chaos-type": "kill"}}, "spec": {
@@ -198,7 +186,7 @@ fn unlistable_rbac_means_any_permission_is_assumed() {
 
 #[test]
 fn inventory_recovers_when_a_kind_becomes_listable() {
-    let mut cluster = watched_cluster(&example_world());
+    let mut cluster = World::example().cache();
     cluster.set_list_error("", "Pod", Some(LIST_ERROR.to_owned()));
     assert!(cluster.inventory().unavailable().is_some());
     cluster.set_list_error("", "Pod", None);
@@ -227,7 +215,7 @@ fn ordinary_workloads_are_allowed_while_inventory_is_stale() {
         "command": ["sh", "-c", "kubectl delete pod pg-0 -n db"]}));
     let litmus_pod = pod(&json!({"name": "fault", "image": "litmuschaos/go-runner:3.0.0"}));
     let inventory = Inventory::new_unavailable("pods was last seen 5m ago");
-    let policies = policy(&json!({"minHealthy": 1}));
+    let policies = policy_with_limits(&json!({"minHealthy": 1}));
     for (user, object, expected) in [
         (REPLICAS, &web_pod, Decision::Allow),
         ("jane", &deployment, Decision::Allow),
@@ -253,7 +241,7 @@ fn stale_inventory_allows_updates_unless_they_add_chaos() {
     let nginx = |version: u8| json!({"name": "web", "image": format!("nginx:{version}")});
     let stress = json!({"name": "web", "image": "stress-ng", "args": ["--vm", "4"]});
     let inventory = Inventory::new_unavailable("pods was last seen 5m ago");
-    let policies = policy(&json!({"minHealthy": 1}));
+    let policies = policy_with_limits(&json!({"minHealthy": 1}));
     for (container, expected) in [(nginx(2), Decision::Allow), (stress, Decision::Deny)] {
         let request = Request {
             operation: Operation::Update,
@@ -273,7 +261,7 @@ fn taint_is_allowed_without_an_inventory() {
         Object::new(node).unwrap()
     };
     let inventory = Inventory::new_unavailable("nodes was last seen 5m ago");
-    let policies = policy(&json!({"minHealthy": 1}));
+    let policies = policy_with_limits(&json!({"minHealthy": 1}));
     for (effect, expected) in [("NoSchedule", Decision::Allow), ("NoExecute", Decision::Allow)] {
         let tainted = node(json!([{"key": "example.com/old", "effect": effect}]));
         let request = Request {
@@ -288,11 +276,8 @@ fn taint_is_allowed_without_an_inventory() {
 
 #[test]
 fn policies_are_validated_without_an_inventory() {
-    let broken = Object::new(json!({
-        "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "p"}, "spec": {"limits": {"maxPods": "many"}}
-    }))
-    .unwrap();
+    let broken =
+        Object::new(blast_radius_policy("p", &json!({"limits": {"maxPods": "many"}}))).unwrap();
     let request = Request::create(broken, User::named("engineer"));
     let inventory = Inventory::new_unavailable("the cluster was never listed");
     let verdict = judge(&inventory, &PolicySet::default(), &request, examples::now());
@@ -308,7 +293,7 @@ fn unlistable_roles_make_the_impact_of_a_live_script_unknown() {
             "command": ["sh", "-c", "python /scripts/kill.py"]}]}}}
     });
     let pod_chaos = chaos(&json!({"namespaces": ["db"]})).object.unwrap();
-    let cluster = watched_cluster(&[Object::new(job).unwrap(), pod_chaos]);
+    let cluster = World::from_objects(&[Object::new(job).unwrap(), pod_chaos]).cache();
     assert!(cluster.inventory().unreadable().is_empty());
     let unknown = with_unlistable(&cluster, "rbac.authorization.k8s.io", "Role");
     let unread = unknown.unreadable();

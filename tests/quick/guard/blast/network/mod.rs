@@ -17,7 +17,8 @@ use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
 
-use crate::quick::model::inventory::clusters::to_objects;
+use crate::support::objects::{blast_radius_policy, namespace, to_objects};
+use crate::support::world::World;
 
 /// Name, size and database engine of each group. Member 0 of `pg` and of `mysql` is the primary.
 const GROUPS: [(&str, usize, &str); 5] = [
@@ -40,8 +41,7 @@ fn ip_of(pod: &str) -> String {
 }
 
 fn world() -> Vec<Value> {
-    let mut all =
-        vec![json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}})];
+    let mut all = vec![namespace("shop")];
     for (group, size, engine) in GROUPS {
         let mut metadata = json!({"name": group, "namespace": "shop"});
         let has_primary = ["pg", "mysql"].contains(&group);
@@ -91,9 +91,8 @@ fn default_policies() -> PolicySet {
 }
 
 fn policy(limits: &Value) -> PolicySet {
-    let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-        "metadata": {"name": "limits"}, "spec": {"limits": limits}});
-    PolicySet::compile(&[Object::new(policy).unwrap()]).unwrap()
+    let policy = blast_radius_policy("limits", &json!({"limits": limits}));
+    World::new([policy]).policies()
 }
 
 fn verdict(object: Value, inventory: &Inventory, policies: &PolicySet) -> Verdict {

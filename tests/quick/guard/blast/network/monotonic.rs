@@ -13,7 +13,7 @@ use super::{
     GROUPS, default_policies, inventory, members, policy, reasons, synchronous_world, verdict,
     world,
 };
-use crate::quick::guard::blast::worst_case::{cases, seeds};
+use crate::support::seeds::{cases, seeds};
 
 /// Policies that protect the primary also protect a majority. Without that, isolating most standbys
 /// is allowed, but cutting them off from the primary puts the primary at risk.

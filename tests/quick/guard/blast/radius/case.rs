@@ -6,8 +6,8 @@ use fastrand::Rng;
 use firebreak::chaos::Experiment;
 use firebreak::model::inventory::{ActiveExperiment, Inventory};
 
+use super::cluster::RandomCluster;
 use super::faults;
-use super::world::World;
 
 /// A live experiment. Its records are pod names and may contain duplicates.
 #[derive(Debug, Clone)]
@@ -19,23 +19,23 @@ pub(super) struct LiveExperiment {
 /// A cluster and its live experiments.
 #[derive(Debug, Clone)]
 pub(super) struct Scenario {
-    pub(super) world: World,
+    pub(super) cluster: RandomCluster,
     pub(super) live: Vec<LiveExperiment>,
 }
 
 impl Scenario {
     /// Generates a random scenario and its inventory.
     pub(super) fn random(rng: &mut Rng) -> (Self, Inventory) {
-        let (world, inventory) = World::random(rng);
+        let (cluster, inventory) = RandomCluster::random(rng);
         let live = [0, 0, 1, 1, 2][rng.usize(..5)];
         let live = (0..live).map(|_| LiveExperiment::random(rng, &inventory)).collect();
-        let scenario = Self { world, live };
+        let scenario = Self { cluster, live };
         let inventory = scenario.with_live(inventory);
         (scenario, inventory)
     }
 
     pub(super) fn inventory(&self) -> Inventory {
-        self.with_live(self.world.inventory())
+        self.with_live(self.cluster.inventory())
     }
 
     /// Adds the live experiments to `inventory`.
@@ -45,9 +45,9 @@ impl Scenario {
     }
 
     fn simpler(&self) -> Vec<Self> {
-        let objects = (0..self.world.objects.len()).map(|at| {
+        let objects = (0..self.cluster.world.objects.len()).map(|at| {
             let mut smaller = self.clone();
-            smaller.world.objects.remove(at);
+            smaller.cluster.world.objects.remove(at);
             smaller
         });
         let live = (0..self.live.len()).map(|at| {
@@ -114,12 +114,12 @@ impl Case {
 
     /// Describes the case in enough detail to reproduce it.
     pub(super) fn describe(&self) -> String {
-        let objects = self.scenario.world.objects.iter();
-        let objects: Vec<String> = objects.map(|it| it.value().to_string()).collect();
+        let objects = self.scenario.cluster.world.objects.iter();
+        let objects: Vec<String> = objects.map(ToString::to_string).collect();
         format!(
             "{}\n{:?}\nlive: {:?}\n{:?}",
             objects.join("\n"),
-            self.scenario.world.origin,
+            self.scenario.cluster.origin,
             self.scenario.live,
             self.experiment.faults
         )

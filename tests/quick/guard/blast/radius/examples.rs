@@ -10,8 +10,10 @@ use firebreak::chaos::{
     Tool, read,
 };
 use firebreak::guard::blast::{BlastRadius, Impact, measure};
-use firebreak::model::inventory::{ActiveExperiment, Inventory, Origin, Quorum};
+use firebreak::model::inventory::{ActiveExperiment, Inventory, Quorum};
 use serde_json::{Value, json};
+
+use crate::support::world::World;
 
 /// Returns a PostgreSQL cluster with primary `pg-0` and standbys `pg-1` and `pg-2`, each on its own
 /// node, a PDB for the primary, and the pod of a completed Job.
@@ -44,20 +46,14 @@ fn postgres() -> Vec<Value> {
 }
 
 fn inventory() -> Inventory {
-    Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(postgres()),
-        Origin::Recorded,
-    )
+    World::new(postgres()).inventory()
 }
 
 /// Returns an inventory of the PostgreSQL cluster plus `more`.
 fn inventory_with(more: impl IntoIterator<Item = Value>) -> Inventory {
     let mut objects = postgres();
     objects.extend(more);
-    Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    )
+    World::new(objects).inventory()
 }
 
 /// Returns a target that hits all pods with these names.
@@ -191,10 +187,7 @@ fn members_partitioned_from_api_server_service_are_lost() {
     objects.push(json!({"apiVersion": "v1", "kind": "Service",
         "metadata": {"name": "kubernetes", "namespace": "default"},
         "spec": {"clusterIP": "10.96.0.1"}}));
-    let inventory = Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    );
+    let inventory = World::new(objects).inventory();
     for address in ["10.96.0.1", "kubernetes.default.svc"] {
         let api_server =
             target(PodQuery { addresses: Some(vec![address.to_owned()]), ..PodQuery::default() });
@@ -219,10 +212,7 @@ fn members_partitioned_from_api_server_pods_are_lost() {
     objects.push(server("api", json!({"component": "kube-apiserver"})));
     objects.push(server("second", json!({"component": "kube-apiserver"})));
     objects.push(server("dns", json!({"k8s-app": "kube-dns"})));
-    let inventory = Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    );
+    let inventory = World::new(objects).inventory();
     let members: &[&str] = &["pg-0", "pg-1"];
     let cases: [(&[&str], &[&str], _); 7] = [
         (members, &["api"], (Effect::Isolated, 2, 2)),
@@ -369,10 +359,7 @@ fn database_without_quorum_has_no_quorum_result() {
 fn unhealthy_or_completed_pods_are_hit_but_not_lost() {
     let mut objects = postgres();
     objects[2]["status"]["phase"] = json!("Pending");
-    let inventory = Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    );
+    let inventory = World::new(objects).inventory();
     let all_pods = target(PodQuery::default());
     let all = experiment(vec![fault(Effect::Down, FaultTarget::Pods(all_pods))]);
     let found = measure(&all, &inventory);
@@ -408,10 +395,7 @@ fn assumed_pods_are_lost_with_whichever_node_is_drawn() {
         let metadata = json!({"name": node});
         objects.push(json!({"apiVersion": "v1", "kind": "Node", "metadata": metadata}));
     }
-    let inventory = Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(objects),
-        Origin::Manifests,
-    );
+    let inventory = World::new(objects).declared_inventory();
     let nodes = NodeTarget { nodes: None, hosting: None, mode: Mode::One, field: String::new() };
     let drain = experiment(vec![fault(Effect::Down, FaultTarget::Nodes(nodes))]);
     let found = cluster_impact(&measure(&drain, &inventory), &inventory);
@@ -438,10 +422,7 @@ fn with_a_neighbour(host_network: bool) -> Inventory {
         "metadata": {"name": "proxy", "namespace": "web"},
         "spec": {"nodeName": "on-pg-0", "hostNetwork": host_network},
         "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}));
-    Inventory::from_objects(
-        &crate::quick::model::inventory::clusters::to_objects(objects),
-        Origin::Recorded,
-    )
+    World::new(objects).inventory()
 }
 
 /// Returns a fault that targets the neighbouring pod.

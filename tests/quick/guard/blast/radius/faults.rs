@@ -12,7 +12,7 @@ use firebreak::chaos::{
 };
 use serde_json::{Value, json};
 
-use super::world::{NAMES, NAMESPACES, NODES};
+use super::cluster::{NAMES, NAMESPACES, NODES};
 
 fn one_of<T: Clone>(rng: &mut Rng, all: &[T]) -> T {
     all[rng.usize(..all.len())].clone()
@@ -29,7 +29,7 @@ pub(super) fn experiment(rng: &mut Rng, max_faults: usize) -> Experiment {
         faults.push(fault);
     }
     Experiment {
-        object: object("PodChaos", &json!({})).reference().clone(),
+        object: chaos_object("PodChaos", &json!({})).reference().clone(),
         tool: Tool::Litmus,
         faults,
         schedule: None,
@@ -241,7 +241,7 @@ fn nodes(rng: &mut Rng) -> NodeTarget {
 
 // ── Chaos Mesh objects ───────────────────────────────────────────────────────────────────────
 
-fn object(kind: &str, spec: &Value) -> Object {
+fn chaos_object(kind: &str, spec: &Value) -> Object {
     let metadata = json!({"name": "chaos", "namespace": "a"});
     let value = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": kind,
                        "metadata": metadata, "spec": spec});
@@ -253,7 +253,7 @@ pub(super) fn chaos_mesh(rng: &mut Rng) -> Experiment {
     loop {
         let (kind, spec) = chaos(rng);
         let object =
-            if rng.u8(..4) == 0 { scheduled(rng, kind, spec) } else { object(kind, &spec) };
+            if rng.u8(..4) == 0 { scheduled(rng, kind, spec) } else { chaos_object(kind, &spec) };
         // The reader rejects some combinations.
         if let Ok(Some(experiment)) = read(&object, ReferencedObjects::NONE) {
             return experiment;
@@ -331,5 +331,5 @@ fn scheduled(rng: &mut Rng, kind: &str, spec: Value) -> Object {
     let mut schedule = json!({"schedule": "* * * * *", "type": kind, "historyLimit": 2,
                               "concurrencyPolicy": concurrency});
     schedule[embed] = spec;
-    object("Schedule", &schedule)
+    chaos_object("Schedule", &schedule)
 }

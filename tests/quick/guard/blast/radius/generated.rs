@@ -22,6 +22,7 @@ use super::case::{Case, Scenario};
 use super::compare::BruteForce;
 use super::{EXPERIMENTS_PER_SCENARIO, check};
 use crate::support::mangle::odd_values;
+use crate::support::seeds::{cases, seeds};
 use crate::support::source::source;
 use crate::support::upstream;
 
@@ -222,10 +223,8 @@ fn generated_objects_get_a_verdict_and_match_brute_force() {
     let policies = PolicySet::compile(&policies).unwrap();
     let mut denied = 0;
     let mut compared = 0;
-    let cases = crate::quick::guard::blast::worst_case::cases() / 5;
-    for seed in
-        crate::quick::guard::blast::worst_case::seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO))
-    {
+    let cases = cases() / 5;
+    for seed in seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO)) {
         let mut rng = Rng::with_seed(seed);
         let (scenario, inventory) = Scenario::random(&mut rng);
         for _ in 0..EXPERIMENTS_PER_SCENARIO {

@@ -12,7 +12,7 @@ mod generated;
 mod links;
 mod oracle;
 mod victims;
-mod world;
+mod cluster;
 
 use fastrand::Rng;
 use firebreak::chaos::{Effect, Experiment, Fault, FaultTarget, Mode, Overlap};
@@ -21,6 +21,8 @@ use firebreak::model::inventory::Inventory;
 
 use case::{Case, Scenario};
 use compare::BruteForce;
+
+use crate::support::seeds::{cases, seeds};
 
 /// Number of experiments measured per scenario.
 const EXPERIMENTS_PER_SCENARIO: u64 = 10;
@@ -37,9 +39,7 @@ fn for_each_scenario(
     experiment: fn(&mut Rng) -> Experiment,
     check: impl Fn(&mut Rng, u64, (&Scenario, &Inventory), Vec<Experiment>),
 ) {
-    for seed in
-        crate::quick::guard::blast::worst_case::seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO))
-    {
+    for seed in seeds(cases.div_ceil(EXPERIMENTS_PER_SCENARIO)) {
         let mut rng = Rng::with_seed(seed);
         let (scenario, inventory) = Scenario::random(&mut rng);
         let experiments = (0..EXPERIMENTS_PER_SCENARIO).map(|_| experiment(&mut rng)).collect();
@@ -65,24 +65,22 @@ fn compare(cases: u64, experiment: fn(&mut Rng) -> Experiment) {
 
 #[test]
 fn blast_radius_matches_brute_force() {
-    compare(crate::quick::guard::blast::worst_case::cases() * 3 / 4, |rng| {
-        faults::experiment(rng, 3)
-    });
+    compare(cases() * 3 / 4, |rng| faults::experiment(rng, 3));
 }
 
 #[test]
 fn blast_radius_of_chaos_mesh_objects_matches_brute_force() {
-    compare(crate::quick::guard::blast::worst_case::cases() / 4, faults::chaos_mesh);
+    compare(cases() / 4, faults::chaos_mesh);
 }
 
 #[test]
 fn blast_radius_bounds_brute_force_for_node_wide_faults() {
-    compare(crate::quick::guard::blast::worst_case::cases() / 10, faults::node_wide);
+    compare(cases() / 10, faults::node_wide);
 }
 
 #[test]
 fn blast_radius_bounds_brute_force_for_memory_stress() {
-    compare(crate::quick::guard::blast::worst_case::cases() / 10, faults::memory_stress);
+    compare(cases() / 10, faults::memory_stress);
 }
 
 /// Returns the experiment with one fault drawing more targets, or overlapping more often. Faults
@@ -154,46 +152,38 @@ fn includes(more: &BlastRadius, less: &BlastRadius) -> bool {
 #[test]
 fn larger_draw_never_shrinks_the_blast_radius() {
     let experiment = |rng: &mut Rng| faults::experiment(rng, 3);
-    for_each_scenario(
-        crate::quick::guard::blast::worst_case::cases() / 10,
-        experiment,
-        |rng, seed, (_, inventory), experiments| {
-            for experiment in experiments {
-                let larger = enlarge(rng, &experiment);
-                let less = measure(&experiment, inventory);
-                let more = measure(&larger, inventory);
-                // A larger partition may cost a group another side. `network::monotonic`
-                // compares the verdicts on those.
-                let is_partition = |it: &Fault| {
-                    matches!(it.aim, FaultTarget::Cut { .. }) && it.effect <= Effect::Isolated
-                };
-                let mut faults = experiment.faults.iter().zip(&larger.faults);
-                if faults.any(|(less, more)| less != more && is_partition(less)) {
-                    continue;
-                }
-                assert!(includes(&more, &less), "seed {seed}: {experiment:?}\n{less:?}\n{more:?}");
+    for_each_scenario(cases() / 10, experiment, |rng, seed, (_, inventory), experiments| {
+        for experiment in experiments {
+            let larger = enlarge(rng, &experiment);
+            let less = measure(&experiment, inventory);
+            let more = measure(&larger, inventory);
+            // A larger partition may cost a group another side. `network::monotonic`
+            // compares the verdicts on those.
+            let is_partition = |it: &Fault| {
+                matches!(it.aim, FaultTarget::Cut { .. }) && it.effect <= Effect::Isolated
+            };
+            let mut faults = experiment.faults.iter().zip(&larger.faults);
+            if faults.any(|(less, more)| less != more && is_partition(less)) {
+                continue;
             }
-        },
-    );
+            assert!(includes(&more, &less), "seed {seed}: {experiment:?}\n{less:?}\n{more:?}");
+        }
+    });
 }
 
 #[test]
 fn blast_radius_is_deterministic_and_ignores_object_order() {
     let experiment = |rng: &mut Rng| faults::experiment(rng, 3);
-    for_each_scenario(
-        crate::quick::guard::blast::worst_case::cases() / 20,
-        experiment,
-        |rng, seed, (scenario, inventory), experiments| {
-            let mut shuffled = scenario.clone();
-            rng.shuffle(&mut shuffled.world.objects);
-            let again = scenario.inventory();
-            let shuffled = shuffled.inventory();
-            let inventories = [inventory, &again, &shuffled];
-            for experiment in experiments {
-                let [found, again, shuffled] = &inventories.map(|it| measure(&experiment, it));
-                assert_eq!(found, again, "seed {seed}");
-                assert_eq!(found, shuffled, "seed {seed}");
-            }
-        },
-    );
+    for_each_scenario(cases() / 20, experiment, |rng, seed, (scenario, inventory), experiments| {
+        let mut shuffled = scenario.clone();
+        rng.shuffle(&mut shuffled.cluster.world.objects);
+        let again = scenario.inventory();
+        let shuffled = shuffled.inventory();
+        let inventories = [inventory, &again, &shuffled];
+        for experiment in experiments {
+            let [found, again, shuffled] = &inventories.map(|it| measure(&experiment, it));
+            assert_eq!(found, again, "seed {seed}");
+            assert_eq!(found, shuffled, "seed {seed}");
+        }
+    });
 }

@@ -136,7 +136,7 @@ pub(super) fn spread_to_nodes(
 ) -> DrawVictims {
     // Without a limit on its cgroup, a process can take all memory of the node.
     let shared = inventory.pods().filter(|(_, pod)| {
-        let has_limit = pod.assumed || pod.label("tier") == super::world::LIMITED_TIER;
+        let has_limit = pod.assumed || pod.label("tier") == super::cluster::LIMITED_TIER;
         spread.affects_node(pod.host_network) || stresses_memory && !has_limit
     });
     let shared: Vec<_> = shared.collect();

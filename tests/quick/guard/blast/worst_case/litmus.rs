@@ -10,8 +10,10 @@ use firebreak::base::object::Object;
 use firebreak::chaos;
 use firebreak::chaos::ReferencedObjects;
 use firebreak::guard::blast::measure;
-use firebreak::model::inventory::{Inventory, Origin};
+use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
+
+use crate::support::world::World;
 
 /// A pod of a small cluster.
 #[derive(Debug, Clone)]
@@ -233,9 +235,7 @@ fn inventory(pods: &[Pod]) -> Inventory {
                "spec": {"nodeName": pod.node},
                "status": {"phase": "Running", "conditions": [ready]}})
     });
-    let objects: Vec<Object> =
-        nodes.into_iter().chain(pods).map(|value| Object::new(value).unwrap()).collect();
-    Inventory::from_objects(&objects, Origin::Recorded)
+    World::new(nodes.into_iter().chain(pods)).inventory()
 }
 
 /// Compares one random engine with the simulation. Returns whether it hits any pod, or the

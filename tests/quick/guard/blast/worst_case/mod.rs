@@ -18,6 +18,8 @@ use firebreak::guard::blast::worst_case::{
 use brute_force::pod_sets;
 use case::{Case, Pods, members, random_case, set, simpler};
 
+use crate::support::seeds::{cases, seeds};
+
 /// Checks that a result equals brute force if it is exact, and is not below it if it is a bound.
 fn check_loss(
     label: &str,
@@ -78,19 +80,6 @@ fn shrink(mut case: Case, fails: impl Fn(&Case) -> bool) -> Case {
     case
 }
 
-fn env_number(variable: &str) -> Option<u64> {
-    let text = std::env::var(variable).ok()?;
-    Some(text.parse().unwrap_or_else(|_| panic!("{variable} is {text:?}, not a number")))
-}
-
-/// Returns `count` consecutive seeds, and prints the first.
-#[expect(clippy::print_stdout, reason = "the seed is needed to reproduce a failure")]
-pub(crate) fn seeds(count: u64) -> impl Iterator<Item = u64> {
-    let first = env_number("FIREBREAK_SEED").unwrap_or(20_260_101);
-    println!("{count} seeds starting at {first}");
-    (0..count).map(move |at| first.wrapping_add(at))
-}
-
 /// Checks random cases, each generated from its own seed.
 fn check_random(cases: u64, draws: RangeInclusive<usize>, effort: Option<usize>) {
     for seed in seeds(cases) {
@@ -101,12 +90,6 @@ fn check_random(cases: u64, draws: RangeInclusive<usize>, effort: Option<usize>)
             panic!("seed {seed}: {difference}\n{case:#?}");
         }
     }
-}
-
-/// Returns the number of random cases to generate.
-pub(crate) fn cases() -> u64 {
-    let is_long = std::env::var("FIREBREAK_TIER").is_ok_and(|tier| tier == "long");
-    env_number("FIREBREAK_CASES").unwrap_or(if is_long { 100_000 } else { 2_000 })
 }
 
 #[test]

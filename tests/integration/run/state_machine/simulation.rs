@@ -171,7 +171,7 @@ struct FakeChaosObject {
 /// State of the simulation.
 #[derive(Debug, Clone)]
 #[expect(clippy::struct_excessive_bools, reason = "each flag is toggled independently")]
-pub(crate) struct World {
+pub(crate) struct Simulation {
     pub(crate) now: Timestamp,
     /// Seconds by which the controller's clock is ahead.
     pub(crate) clock_skew: i64,
@@ -272,7 +272,7 @@ fn run(fault: Fault, backup: PreRunBackup, now: Timestamp) -> Run {
     }
 }
 
-impl World {
+impl Simulation {
     pub(crate) fn new(fault: Fault, backup: PreRunBackup) -> Self {
         let now: Timestamp = "2026-10-01T10:00:00Z".parse().unwrap();
         let run = run(fault, backup, now);

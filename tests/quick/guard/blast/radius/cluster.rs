@@ -3,11 +3,11 @@
 use std::collections::BTreeSet;
 
 use fastrand::Rng;
-use firebreak::base::object::Object;
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Map, Value, json};
 
 use super::oracle::MAX_PODS;
+use crate::support::world::World;
 
 pub(super) const NAMESPACES: [&str; 2] = ["a", "b"];
 /// Names of workloads and databases.
@@ -24,49 +24,49 @@ fn memory_limit() -> Value {
 
 /// Objects of a cluster, and their origin.
 #[derive(Debug, Clone)]
-pub(super) struct World {
-    pub(super) objects: Vec<Object>,
+pub(super) struct RandomCluster {
+    pub(super) world: World,
     pub(super) origin: Origin,
 }
 
-impl World {
+impl RandomCluster {
     /// Generates a cluster with a few pods. Also returns its inventory, which is the slowest part
     /// to build.
     pub(super) fn random(rng: &mut Rng) -> (Self, Inventory) {
         loop {
-            let world = WorldBuilder::new(rng).build();
+            let cluster = Generator::new(rng).build();
             // An inventory contains every Pod object, and possibly more pods.
-            let pod_objects = world.objects.iter().filter(|it| it.is("", "Pod"));
+            let pod_objects = cluster.world.objects.iter().filter(|object| object["kind"] == "Pod");
             if pod_objects.count() > MAX_PODS {
                 continue;
             }
-            let inventory = world.inventory();
+            let inventory = cluster.inventory();
             if (1..=MAX_PODS).contains(&inventory.pods().len()) {
-                return (world, inventory);
+                return (cluster, inventory);
             }
         }
     }
 
     pub(super) fn inventory(&self) -> Inventory {
-        Inventory::from_objects(&self.objects, self.origin)
+        Inventory::from_objects(&self.world.to_objects(), self.origin)
     }
 }
 
-struct WorldBuilder<'r> {
+struct Generator<'r> {
     rng: &'r mut Rng,
     origin: Origin,
-    objects: Vec<Value>,
+    world: World,
     pods: BTreeSet<(String, String)>,
 }
 
-impl<'r> WorldBuilder<'r> {
+impl<'r> Generator<'r> {
     fn new(rng: &'r mut Rng) -> Self {
         let assumed = rng.u8(..8) == 0;
         let origin = if assumed { Origin::Manifests } else { Origin::Recorded };
-        Self { rng, origin, objects: Vec::new(), pods: BTreeSet::new() }
+        Self { rng, origin, world: World::default(), pods: BTreeSet::new() }
     }
 
-    fn build(mut self) -> World {
+    fn build(mut self) -> RandomCluster {
         self.nodes();
         for name in &NAMES[..self.rng.usize(1..=NAMES.len())] {
             let namespace = NAMESPACES[self.rng.usize(..NAMESPACES.len())];
@@ -85,10 +85,7 @@ impl<'r> WorldBuilder<'r> {
         }
         let service = json!({"clusterIP": "10.96.0.1", "selector": {"app": "x"}});
         self.add("v1", "Service", "a", "x", json!({"spec": service}));
-        World {
-            objects: crate::quick::model::inventory::clusters::to_objects(self.objects),
-            origin: self.origin,
-        }
+        RandomCluster { world: self.world, origin: self.origin }
     }
 
     fn add(&mut self, version: &str, kind: &str, namespace: &str, name: &str, body: Value) {
@@ -99,7 +96,7 @@ impl<'r> WorldBuilder<'r> {
         if !namespace.is_empty() {
             object["metadata"]["namespace"] = json!(namespace);
         }
-        self.objects.push(object);
+        self.world.objects.push(object);
     }
 
     fn nodes(&mut self) {
