@@ -110,7 +110,7 @@ fn flags_select_gate_and_reject() {
     ] {
         assert_shows(&world.risks(&arguments.split(' ').collect::<Vec<_>>()), code, text);
     }
-    for flag in ["--all", "-otable", "--explain", "-omarkdown"] {
+    for flag in ["--all", "-owide", "--explain", "-omarkdown"] {
         let text = world.risks(&[flag]).out;
         assert!(
             text.contains("forged") && !text.contains("\n::") && !text.contains('\u{1b}'),
