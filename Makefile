@@ -52,7 +52,6 @@ demo: ## show what firebreak does, without a cluster
 TARGET_DIR := $(or $(CARGO_TARGET_DIR),target)
 # The long tests use an optimized build, unless another binary is named. The static one takes longer to build than they run.
 TEST_PROGRAM := $(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/long/firebreak)
-RELEASES := $(notdir $(patsubst %/,%,$(wildcard tests/data/released/*/)))
 
 # Random cases of each property test in the short tier. `make test-long-cases` runs their full number.
 SHORT_TIER := FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-100}"
@@ -88,11 +87,13 @@ test-long-kills: ### kill and update real databases on the real node, and compar
 	cargo build --locked --profile long
 	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="long/test_kills.py long/test_updates.py"
 
-test-long-upgrades: ### upgrade from and roll back to each release on the real node; RELEASES selects some
+test-long-upgrades: ### upgrade from and roll back to the previous release on the real node
 	cargo build --locked --profile long
-	for release in $(RELEASES); do \
-	  FIREBREAK_RELEASED_COMMIT=$$release FIREBREAK_RELEASED_PROGRAM= FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m upgrade"; \
-	done
+	FIREBREAK_PROGRAM="$(TEST_PROGRAM)" $(MAKE) e2e TESTS="-m upgrade"
+
+test-previous-manual: ### run the commands and examples of the previous release's manual against this tree, without a cluster
+	$(if $(FIREBREAK_PROGRAM),,cargo build --locked)
+	FIREBREAK_PROGRAM="$(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/debug/firebreak)" $(MAKE) e2e TESTS="long/test_previous_manual.py --capture=no"
 
 test-release: ## run the fixed set of tests on real systems that a release needs; ONLY selects some, and RESUME=1 continues
 	tests/e2e/python -m release_set $(ONLY)
@@ -200,9 +201,8 @@ release: ## build the release files into OUT (target/release-files); IMAGE and P
 reproducible: ### build the static binary and its image in two directories, and fail if the results differ
 	.ci/release/reproducible
 
-released: ### record the current interfaces as a compatibility baseline
-	RELEASED=$$(git rev-parse --short=8 HEAD) cargo test --locked --test main -- compat:: released::
-	git rev-parse HEAD >tests/data/released/commit
+released: ### record this commit as the previous release, from which later ones upgrade
+	RELEASED=$$(git rev-parse HEAD) cargo test --locked --test main -- releases::released::rollback_check
 
 released-binary: ### build the optimized binary of the last release once, for benchmarks, and print its path
 	@.ci/release/released-binary

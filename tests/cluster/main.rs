@@ -154,7 +154,6 @@ const TESTS: &[Test] = tests! {
     manifests::install: cluster_works_and_restarts_while_webhook_is_down;
     docs::long::quick_start: getting_started_commands_work_as_documented;
     releases::upgrade: user_objects_stay_in_effect_after_upgrade;
-    releases::upgrade::long: user_objects_stay_in_effect_after_upgrade;
     guard::reservations: concurrent_creations_are_admitted_exactly_up_to_the_limit,
         object_denied_by_another_webhook_is_reserved_until_expiry;
     guard::reservations::long: concurrent_creations_are_admitted_exactly_up_to_the_limit,

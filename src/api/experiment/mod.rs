@@ -10,7 +10,7 @@ pub mod sanctioned;
 pub mod series;
 mod sql;
 pub mod status;
-pub(crate) mod suite;
+pub mod suite;
 
 pub use run::ExperimentRun;
 pub use sanctioned::SanctionedExperiment;

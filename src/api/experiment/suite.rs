@@ -34,7 +34,7 @@ use crate::api::policy::Selector;
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct ExperimentSuiteSpec {
+pub struct ExperimentSuiteSpec {
     /// The databases to test. `{}` selects all.
     pub(crate) selector: DatabaseSelector,
     /// Time for which a pass counts, after which the step is due again. At least `10m`.
@@ -65,7 +65,7 @@ pub(crate) struct ExperimentSuiteSpec {
 /// Conditions that a database must all meet.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct DatabaseSelector {
+pub struct DatabaseSelector {
     /// A list of namespaces, or a label selector for them. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(deserialize_with = "namespaces::deserialize")]
@@ -87,7 +87,7 @@ pub(crate) struct DatabaseSelector {
 /// One experiment for each database.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(crate) struct StepSpec {
+pub struct StepSpec {
     /// `replica-loss`, `restore`, `failover`, `primary-shutdown`, `partition`, `chaos-mesh-partition`, or
     /// any other name if `experiment` has a fault.
     #[schemars(length(min = 1, max = 20))]
@@ -102,7 +102,7 @@ pub(crate) struct StepSpec {
 /// Progress of a suite, from which a new leader continues.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct ExperimentSuiteStatus {
+pub struct ExperimentSuiteStatus {
     /// Number of databases in the suite.
     pub(crate) selected: usize,
     /// Number of databases that have passed every step within `every`.
@@ -140,7 +140,7 @@ pub(crate) struct ExperimentSuiteStatus {
 /// Progress of one database.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct DatabaseProgress {
+pub struct DatabaseProgress {
     /// Namespace of the database and of its experiments.
     pub(crate) namespace: String,
     /// Name of the database.
@@ -174,7 +174,7 @@ pub(crate) struct DatabaseProgress {
 /// Progress of one step on one database.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub(crate) struct StepProgress {
+pub struct StepProgress {
     /// Name of the step.
     pub(crate) name: String,
     /// Name of its SanctionedExperiment.
@@ -202,7 +202,7 @@ pub(crate) struct StepProgress {
 
 /// State of a step or a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub(crate) enum ProofState {
+pub enum ProofState {
     /// It has passed within `every`.
     Proven,
     /// A run is open.

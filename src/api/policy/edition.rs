@@ -123,7 +123,8 @@ impl JsonSchema for Edition {
 }
 
 /// Returns a policy with the defaults of its edition, if it has one.
-pub(crate) fn with_edition_defaults(policy: &Object) -> Cow<'_, Object> {
+#[must_use]
+pub fn with_edition_defaults(policy: &Object) -> Cow<'_, Object> {
     let Some(edition) = Edition::of(policy) else {
         return Cow::Borrowed(policy);
     };

@@ -8,7 +8,7 @@ pub mod teams;
 pub mod updates;
 pub mod windows;
 pub(crate) mod permit;
-pub(crate) mod edition;
+pub mod edition;
 
 use std::collections::BTreeMap;
 

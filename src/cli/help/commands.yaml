@@ -71,7 +71,7 @@ doctor:
   flags: [verbose, rollback-to, context, all-contexts, format]
   examples: |
     firebreak doctor                        # what is guarded, and what to fix
-    firebreak doctor --rollback-to 0.5.0    # what would be lost in a rollback
+    firebreak doctor --rollback-to 0.6.0    # what would be lost in a rollback
 run:
   flags: [namespace, wait, dry-run, report, context]
   examples: |

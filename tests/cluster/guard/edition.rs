@@ -52,7 +52,7 @@ pub(crate) fn short_policy_guards_chaos_maintenance_and_data(cluster: &TestClust
         let denial = evict("orders-1").fails();
         assert!(denial.contains("switch over"), "{denial}");
 
-        let rollback = fixture.command(&["doctor", "--rollback-to=0.5.0"]);
-        assert!(rollback.contains("unknown field spec.edition"), "{rollback}");
+        let rollback = fixture.command(&["doctor", "--rollback-to=0.6.0"]);
+        assert!(rollback.contains("no stored object would stop a rollback"), "{rollback}");
     });
 }

@@ -1,4 +1,4 @@
-//! Tests an upgrade from each release: objects that users created with it keep working.
+//! Tests an upgrade from the previous release: objects that users created with it keep working.
 
 use firebreak::cli::inputs::manifest::ManifestReader;
 use jiff::{Timestamp, ToSpan as _};
@@ -9,10 +9,8 @@ use crate::support::guarded::{GUARDED_NAMESPACE, PODS, chaos};
 use crate::support::installation::{INSTALL, path, remove, wait_crds_listable};
 use crate::support::runbook::run_shell;
 use crate::support::runs::{RunFixture, recovery};
-use crate::tiers::by_tier;
 
-/// The commits of the releases, the last one first.
-const RELEASES: [&str; 5] = ["d1412a56", "299a4912", "61910003", "f56bf154", "6695b20"];
+const BASELINES: &str = "tests/data/released";
 
 /// Returns a policy, an exemption from it and an experiment, all with the same name.
 fn user_objects() -> Vec<Value> {
@@ -104,13 +102,38 @@ fn check_backup_and_restore(cluster: &TestCluster, objects: &[Value]) {
     assert_eq!(stored_specs(cluster, objects), before);
 }
 
-pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
-    for release in RELEASES.iter().take(by_tier(1, RELEASES.len())) {
-        upgrade_from(cluster, &format!("tests/data/released/{release}/install.yaml"));
+/// The API server validates what each release stored against today's CRDs, with their CEL rules.
+fn check_samples_are_accepted(cluster: &TestCluster) {
+    let mut objects = Vec::new();
+    for baseline in std::fs::read_dir(path(BASELINES)).unwrap() {
+        // The file `commit` has no samples. Directories of samples repeat objects of the files beside them.
+        let samples = std::fs::read_dir(baseline.unwrap().path().join("stored"));
+        let samples = samples.into_iter().flatten().map(|entry| entry.unwrap().path());
+        for sample in samples.filter(|sample| sample.is_file()) {
+            let text = std::fs::read_to_string(&sample).unwrap();
+            let manifests = ManifestReader::default().read_text("sample", &text).manifests;
+            objects.extend(manifests.iter().map(|manifest| manifest.object.value().clone()));
+        }
     }
+    objects.retain(|object| object["apiVersion"] == "firebreak.dev/v1alpha1");
+    assert!(objects.len() >= 50, "only {} samples were found", objects.len());
+
+    // A dry run of a creation needs a namespace that exists, and no metadata of another API server.
+    for object in &mut objects {
+        object["metadata"] =
+            json!({"name": object["metadata"]["name"], "namespace": GUARDED_NAMESPACE});
+    }
+    let documents: Vec<String> = objects.iter().map(Value::to_string).collect();
+    cluster
+        .kubectl(&["create", "--dry-run=server", "--validate=strict", "-f", "-"])
+        .input(format!("---\n{}", documents.join("\n---\n")))
+        .succeeds();
 }
 
-fn upgrade_from(cluster: &TestCluster, manifest: &str) {
+pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
+    let commit = std::fs::read_to_string(path(&format!("{BASELINES}/commit"))).unwrap();
+    let manifest = &format!("{BASELINES}/{}/install.yaml", &commit[..8]);
+
     cluster.install_crds();
     remove(cluster);
     let objects = user_objects();
@@ -122,6 +145,8 @@ fn upgrade_from(cluster: &TestCluster, manifest: &str) {
     let configurations = "validatingwebhookconfiguration,mutatingwebhookconfiguration";
     cluster.kubectl(&["delete", configurations, "firebreak"]).succeeds();
     cluster.kubectl(&["delete", "service", "firebreak", "--namespace=firebreak"]).succeeds();
+    check_samples_are_accepted(cluster);
+
     let runs = RunFixture::start(cluster, 1, None);
     cluster.apply_all(objects.iter().cloned());
     assert_eq!(stored_specs(cluster, &objects), before);
@@ -143,9 +168,4 @@ fn upgrade_from(cluster: &TestCluster, manifest: &str) {
     assert_eq!(stored_specs(cluster, &objects), before);
     drop(runs);
     remove(cluster);
-}
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::user_objects_stay_in_effect_after_upgrade;
 }

@@ -15,7 +15,6 @@ CHART = "manifests/chart"
 # Succeeds once firebreak has bound the role for runs in a labelled namespace.
 MAY_RUN = ("auth", "can-i", "delete", "pods", "--as=system:serviceaccount:firebreak:firebreak")
 RECOMMENDED = f"--values={REPOSITORY / CHART}/values-recommended.yaml"
-RUNS_BY_HAND = E2E / "manifests/runs-by-hand.yaml"
 
 
 class Firebreak:
@@ -34,20 +33,16 @@ class Firebreak:
             self._installed = True
 
     def install_released(self, *options: str) -> None:
-        """Replaces the installation with a release."""
+        """Replaces the installation with the previous release."""
         self.uninstall()
         self._import(programs.released(), "firebreak-released")
         chart = programs.released_source() / CHART
         # Every archive is tagged with this tree's version.
         tag = yaml.safe_load((REPOSITORY / CHART / "Chart.yaml").read_text())["appVersion"]
         image = f"--set=image.repository=firebreak-released,image.tag={tag}"
-        install = ("install", "firebreak", str(chart), "--create-namespace", image, *options)
-        if "runs" in yaml.safe_load((chart / "values.yaml").read_text()):
-            self._helm(*install, f"--values={E2E}/manifests/values.yaml")
-            self._enable_runs()
-        else:
-            self._helm(*install)
-            self.node.kubectl("apply", f"--filename={RUNS_BY_HAND}")
+        values = f"--values={E2E}/manifests/values.yaml"
+        self._helm("install", "firebreak", chart, "--create-namespace", image, values, *options)
+        self._enable_runs()
         self._protect()
 
     def upgrade(self) -> None:
@@ -71,7 +66,6 @@ class Firebreak:
     def uninstall(self) -> None:
         self._installed = False
         self._helm("uninstall", "firebreak", "--ignore-not-found")
-        self.node.kubectl("delete", "--ignore-not-found", f"--filename={RUNS_BY_HAND}")
         # The recommended values keep the CRDs, whose policies would apply to the next test.
         self.node.kubectl("delete", "--ignore-not-found", "--filename=manifests/crds")
         self.node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")

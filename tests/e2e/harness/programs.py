@@ -28,9 +28,8 @@ def current() -> Path:
 
 
 def released_source() -> Path:
-    """Returns the source tree of the release to upgrade from."""
-    last = (REPOSITORY / "tests/data/released/commit").read_text().strip()
-    commit = os.environ.get("FIREBREAK_RELEASED_COMMIT", last)
+    """Returns the source tree of the previous release, from the history of Git."""
+    commit = (REPOSITORY / "tests/data/released/commit").read_text().strip()
 
     def extract(directory: Path) -> None:
         run("bash", "-o", "pipefail", "-c", 'git archive "$1" | tar --extract --directory "$2"', "-", commit, directory)
@@ -38,18 +37,13 @@ def released_source() -> Path:
     return cached(f"source-{commit[:12]}", extract)
 
 
-def version_of(source: Path) -> str:
-    return str(tomllib.loads((source / "Cargo.toml").read_text())["package"]["version"])
-
-
 def released_version() -> str:
-    """Returns the version of the release to upgrade from. The second one still calls itself 0.1.0."""
-    source = released_source()
-    return "0.2.0" if source.name.startswith("source-f56bf154") else version_of(source)
+    """Returns the version of the previous release."""
+    return str(tomllib.loads((released_source() / "Cargo.toml").read_text())["package"]["version"])
 
 
 def released() -> Path:
-    """Returns the firebreak binary of the release to upgrade from. It is not optimized, which would take far longer."""
+    """Returns the firebreak binary of the previous release. It is not optimized, which would take far longer."""
     if given := os.environ.get("FIREBREAK_RELEASED_PROGRAM"):
         return REPOSITORY / given
     source = released_source()
@@ -59,9 +53,7 @@ def released() -> Path:
         target = directory.parent / "released-target"
         options = ["--locked", f"--manifest-path={source}/Cargo.toml", f"--target-dir={target}"]
         run("cargo", "clean", "--package=firebreak", *options)
-        # The dev profile of 0.1.0 optimizes, and has debug information.
-        profile = ["CARGO_INCREMENTAL=0", "CARGO_PROFILE_DEV_OPT_LEVEL=0", "CARGO_PROFILE_DEV_DEBUG=false"]
-        run("env", *profile, "cargo", "build", *options, timeout=BUILD_TIMEOUT)
+        run("env", "CARGO_INCREMENTAL=0", "cargo", "build", *options, timeout=BUILD_TIMEOUT)
         run("strip", "-o", directory / "firebreak", target / "debug/firebreak")
 
     return cached(source.name.replace("source", "binary"), build) / "firebreak"

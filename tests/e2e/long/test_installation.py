@@ -1,7 +1,6 @@
 """Checking, upgrading and rolling back an installation."""
 
 import json
-import subprocess
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -17,15 +16,7 @@ from harness.results import Results
 from harness.runs import outcome, target
 from harness.system import attempt, run, until
 
-# The releases that lack `spec.teams`, and do not report their version.
-BEFORE_TEAMS = ("0.1.0", "0.2.0")
 DELETE = ("delete", "namespace", "doomed")
-POLICY_WITH_A_NEW_FIELD = """
-apiVersion: firebreak.dev/v1alpha1
-kind: BlastRadiusPolicy
-metadata: {name: isolates-teams}
-spec: {teams: {isolate: true}, limits: {maxDuration: 1h}}
-"""
 
 
 def test_doctor_accepts_a_good_installation_and_not_one_without_policies(
@@ -55,8 +46,7 @@ def test_runs_survive_an_upgrade_and_a_rollback(
     firebreak = uninstalled
     firebreak.install_released()
     release = programs.released_version()
-    reported = "older than 0.3.0" if release in BEFORE_TEAMS else release
-    assert f"Server Version: {reported}" in firebreak.command("version").stdout
+    assert f"Server Version: {release}" in firebreak.command("version").stdout
 
     def roll_out(scenario: str, change: Callable[[], None], image: str) -> None:
         postgres.wait_healthy()
@@ -90,15 +80,8 @@ def test_runs_survive_an_upgrade_and_a_rollback(
 
     roll_out("Upgrade from a release during a partition", firebreak.upgrade, "firebreak")
 
-    def rollback_check() -> subprocess.CompletedProcess[str]:
-        return firebreak.command("doctor", f"--rollback-to={release}")
-
-    node.kubectl("apply", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
-    checked = rollback_check()
-    expected = (1, True) if release in BEFORE_TEAMS else (0, False)
-    assert (checked.returncode, "isolates-teams" in checked.stdout) == expected, checked
-    node.kubectl("delete", "--filename=-", stdin=POLICY_WITH_A_NEW_FIELD)
-    assert (free := rollback_check()).returncode == 0, free
+    checked = firebreak.command("doctor", f"--rollback-to={release}")
+    assert checked.returncode == 0, checked
     roll_out("Rollback during a partition", firebreak.roll_back, "firebreak-released")
 
 
@@ -106,8 +89,6 @@ def test_runs_survive_an_upgrade_and_a_rollback(
 def test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback(
     node: Node, uninstalled: Firebreak, postgres: Postgres, results: Results
 ) -> None:
-    if programs.released_version() in (*BEFORE_TEAMS, "0.3.0"):
-        pytest.skip("this release records no deletions")
     firebreak = uninstalled
     firebreak.install_released("--set=webhooks.guardPods=true,webhooks.guardData=true")
     node.apply("manifests/doomed.yaml")

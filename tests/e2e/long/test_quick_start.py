@@ -4,7 +4,6 @@ There is no database operator here, so PostgreSQL under Patroni stands in for th
 `tests/conformance/test_quick_start_page.py` runs the whole page with CloudNativePG.
 """
 
-import json
 import re
 import shutil
 
@@ -71,28 +70,6 @@ def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, resul
     protect_and_fail_over(node, postgres, reader)
     assert all(image.startswith(f"{reader.registry}/firebreak:") for image in images(node))
     results.add("Quick start", "Passed (Recovered)", f"{len(reader.typed)} commands behaved as documented")
-
-    # The starter policies without an edition have fields that 0.2.0 lacks, and that can be removed one by one.
-    reader.follow([Command("firebreak init policy --context | kubectl apply -f -")])
-    node.kubectl("delete", "sanctionedexperiments,experimentruns", "--all", "--all-namespaces")
-    doctor = "firebreak doctor --rollback-to 0.2.0 --format json"
-    [report] = reader.follow([Command(f"{doctor} # exits with 1")]).values()
-    details = [sorted(finding["details"]) for finding in json.loads(report)["findings"]]
-    assert details == [
-        ["unknown field spec.drains", "unknown field spec.teams"],
-        [
-            "unknown field spec.deletions",
-            "unknown field spec.drains",
-            "unknown field spec.limits.database.primaryInRuns",
-            "unknown field spec.limits.database.writeStalls",
-        ],
-        ["unknown field spec.drains"],
-    ]
-    remove_new_fields = (
-        "firebreak init policy --context"
-        " | sed -E '/primaryInRuns|writeStalls|teams:|drains:/d; /deletions:/,/keepVolumes:/d' | kubectl apply -f -"
-    )
-    reader.follow([Command(remove_new_fields), Command(doctor)])
 
 
 def test_helm_uninstall_ends_a_run_and_keeps_policies(

@@ -21,10 +21,9 @@ from release_set.plan import PlanError, Planned
 from release_set.plugin import RECORD
 from release_set.summary import summary
 
-# These would change which tests run, where they run, or from which release they upgrade.
+# These would change which tests run, or where they run.
 IGNORED_VARIABLES = [
     "CONFORMANCE_KUBECONFIG",
-    "FIREBREAK_RELEASED_COMMIT",
     "PYTEST_ADDOPTS",
     "RECORD",
     "RESUME",

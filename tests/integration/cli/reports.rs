@@ -245,3 +245,11 @@ fn check_names_the_mistakes_of_a_notification_route() {
     assert_eq!(dir.run(&["check", "good.yaml"]).code, Some(0));
     assert_output(&dir.run(&["check", "bad.yaml"]), 1, &["spec.events[0]", "RunFinished"]);
 }
+
+#[test]
+fn audit_counts_unjudged_objects_under_a_key_that_scripts_can_read() {
+    let mut audit = firebreak_command(&["audit", "--world=examples/world", "--format=json"]);
+    let audited = CommandOutput::from(audit.current_dir(root()).output().unwrap()).json();
+    let reasons = audited["summary"]["notJudged"].as_object().unwrap();
+    assert_eq!(reasons.keys().collect::<Vec<_>>(), ["no chaos object"]);
+}

@@ -1,6 +1,5 @@
-//! Compatibility and releases.
+//! The release files, and what the releases have installed and stored.
 
-pub(crate) mod compat;
 pub(crate) mod release;
-pub(crate) mod released;
+mod released;
 mod stored;

@@ -2,17 +2,20 @@
 //! be accepted: no field is removed, narrowed or newly required, unless `BREAKING` gives a reason.
 //! `make released` records the current manifests as one step of a release.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
 
 use serde_json::{Value, json};
 
-use super::compat::{record_if_releasing, released};
 use crate::manifests::install::documents;
 use crate::manifests::webhook_config::as_string;
-use crate::support::source::source;
+use crate::support::source::{root, source, sources};
 
-/// Directory with what the product embeds of each release, named by its commit.
-const EMBEDDED: &str = "src/compat/releases";
+/// Directory with one baseline for each release, named by its commit.
+const BASELINES: &str = "tests/data/released";
+
+/// What `doctor --rollback-to` embeds of the previous release.
+const EMBEDDED: &str = "src/cli/commands/doctor/previous-release.json";
 
 /// Breaking changes, each with its reason.
 const BREAKING: &[(&str, &str)] = &[];
@@ -214,46 +217,91 @@ fn record(mut objects: Vec<Value>) -> String {
     ) + &lines.collect::<String>()
 }
 
+/// Returns the path of the objects that each release installed.
+fn released_manifests() -> Vec<String> {
+    let paths = sources(BASELINES).into_iter().map(|file| file.path);
+    let manifests: Vec<String> = paths.filter(|path| path.ends_with("/install.yaml")).collect();
+    assert!(manifests.len() >= 6, "a baseline is missing: {manifests:?}");
+    manifests
+}
+
 #[test]
 fn crds_accept_what_each_release_accepted() {
     let now = documents("manifests/install.yaml");
-    let found: Vec<String> = released("install.yaml", || record(now.clone()))
+    let found: Vec<String> = released_manifests()
         .iter()
-        .flat_map(|recorded| breaking_changes(&documents(&recorded.path), &now))
+        .flat_map(|manifest| breaking_changes(&documents(manifest), &now))
         .collect();
     let listed: Vec<&str> = BREAKING.iter().map(|(what, _)| *what).collect();
     assert_eq!(
         found, listed,
         "left: schema changes that reject previously valid objects, and objects that an upgrade \
          would leave behind. These break upgrades: revert them, or add a reason to BREAKING \
-         and a step to docs/upgrading.md"
+         and a step to CHANGELOG.md"
     );
 }
 
-/// Serializes the schema of each CRD by its kind, one per line.
-fn record_schemas(mut objects: Vec<Value>) -> String {
+/// Returns the schema of each CRD by its kind, without descriptions.
+fn schemas(mut objects: Vec<Value>) -> BTreeMap<String, Value> {
     objects.retain(|object| object["kind"] == "CustomResourceDefinition");
     objects.iter_mut().for_each(strip_descriptions);
+
     let mut schemas = BTreeMap::new();
     for spec in objects.iter().map(|crd| &crd["spec"]) {
         let schema = &spec["versions"][0]["schema"]["openAPIV3Schema"];
-        schemas.insert(as_string(&spec["names"]["kind"]), schema);
+        schemas.insert(as_string(&spec["names"]["kind"]).to_owned(), schema.clone());
     }
-    let lines: Vec<String> =
-        schemas.iter().map(|(kind, schema)| format!("\"{kind}\":{schema}")).collect();
-    format!("{{\n{}\n}}\n", lines.join(",\n"))
+    schemas
 }
 
-#[test]
-fn rollback_check_embeds_the_schemas_that_each_release_installed() {
-    let now = documents("manifests/install.yaml");
-    record_if_releasing(EMBEDDED, "schemas.json", || record_schemas(now.clone()));
-    for recorded in released("install.yaml", || record(now.clone())) {
-        let commit = recorded.path.rsplit('/').nth(1).unwrap();
-        let embedded = source(&format!("{EMBEDDED}/{commit}/schemas.json"));
-        let is_same = embedded.text == record_schemas(documents(&recorded.path));
-        assert!(is_same, "{} differs from the CRDs in {}", embedded.path, recorded.path);
+/// Returns the names, engines and kinds of the shipped profiles.
+fn profile_names() -> BTreeSet<String> {
+    let engines = documents("profiles/engines.yaml").remove(0);
+    let mut names: BTreeSet<String> = engines.as_object().unwrap().keys().cloned().collect();
+
+    for file in sources("profiles") {
+        for profile in documents(&file.path) {
+            let fields = ["/metadata/name", "/spec/engine", "/spec/resource/kind"];
+            let values = fields.iter().filter_map(|field| profile.pointer(field)?.as_str());
+            names.extend(values.map(str::to_owned));
+        }
     }
+    names
+}
+
+/// Serializes what the check of a rollback needs to know of this tree, with one line for each kind.
+fn record_for_rollback(objects: Vec<Value>) -> String {
+    let version = json!(env!("CARGO_PKG_VERSION"));
+    let profiles = json!(profile_names());
+    let schemas = schemas(objects);
+    let lines: Vec<String> =
+        schemas.iter().map(|(kind, schema)| format!("\"{kind}\":{schema}")).collect();
+    let schemas = lines.join(",\n");
+    format!(
+        "{{\n\"version\":{version},\n\"profiles\":{profiles},\n\"schemas\":{{\n{schemas}\n}}\n}}\n"
+    )
+}
+
+/// `make released` sets `RELEASED` to the commit of a release, which records this tree as that release.
+#[test]
+fn rollback_check_embeds_the_schemas_that_the_previous_release_installed() {
+    if let Ok(commit) = std::env::var("RELEASED") {
+        let objects = documents("manifests/install.yaml");
+        let baseline = root().join(BASELINES).join(&commit[..8]);
+        fs::create_dir_all(&baseline).unwrap();
+        fs::write(baseline.join("install.yaml"), record(objects.clone())).unwrap();
+        fs::write(root().join(BASELINES).join("commit"), format!("{commit}\n")).unwrap();
+        fs::write(root().join(EMBEDDED), record_for_rollback(objects)).unwrap();
+    }
+
+    let commit = source(&format!("{BASELINES}/commit")).text;
+    let manifest = source(&format!("{BASELINES}/{}/install.yaml", &commit[..8]));
+    let embedded: Value = serde_json::from_str(&source(EMBEDDED).text).unwrap();
+
+    let header = format!("# Objects that {} installs", as_string(&embedded["version"]));
+    assert!(manifest.text.starts_with(&header), "{EMBEDDED} names another version");
+    let is_same = embedded["schemas"] == json!(schemas(documents(&manifest.path)));
+    assert!(is_same, "{EMBEDDED} differs from the CRDs in {}", manifest.path);
 }
 
 /// Each row is a change to this schema, with the expected findings.

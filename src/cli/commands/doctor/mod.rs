@@ -45,8 +45,8 @@ pub(crate) struct DoctorArgs {
     /// Namespace that firebreak is installed in. Defaults to that of its webhook's Service
     #[arg(short, long)]
     namespace: Option<String>,
-    /// Check only whether stored objects would stop a rollback to this release
-    #[arg(long, value_enum, value_name = "VERSION")]
+    /// Check only whether stored objects would stop a rollback to this version, which must be the previous release
+    #[arg(long, value_parser = Release::parse, value_name = "VERSION")]
     rollback_to: Option<Release>,
     /// Show every finding in full, also those that are ok
     #[arg(long, short)]
@@ -63,7 +63,7 @@ pub(crate) struct DoctorArgs {
 impl DoctorArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let observed = observe::observe(&self.live, self.namespace.as_deref(), self.edition)?;
-        let findings = match self.rollback_to {
+        let findings = match &self.rollback_to {
             Some(release) => rollback::check(&observed.stored, release),
             None => diagnose(&observed),
         };

@@ -1,15 +1,15 @@
-//! Finds the stored objects that an earlier release would reject or misread.
+//! Finds the stored objects that the previous release would reject or misread.
 //!
-//! Objects are validated against the CRD schemas of each release, in `src/compat/releases`, so a new
-//! field or value needs no entry here.
+//! Objects are validated against the CRD schemas of that release, so a new field or value needs no
+//! entry here. `make released` records them in `previous-release.json`.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use clap::ValueEnum;
 use futures::future::join_all;
 use kube::api::{ApiResource, DynamicObject, GroupVersionKind, ListParams};
 use kube::{Api, Client};
 use regex::Regex;
+use serde::Deserialize;
 use serde_json::Value;
 
 use super::observe::send;
@@ -35,75 +35,32 @@ const KINDS: [(&str, &str, &str); 9] = [
     ("NotificationRoute", "notificationroutes", "would send nothing"),
 ];
 const STOP: &str = "EmergencyStop";
-/// The built-in steps of a suite that came with 0.4.0. Its schema accepts any name.
-const ADDED_STEPS: [&str; 2] = ["primary-shutdown", "chaos-mesh-partition"];
 
-/// A release to roll back to.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub(super) enum Release {
-    #[value(name = "0.5.0")]
-    V0_5,
-    #[value(name = "0.4.0")]
-    V0_4,
-    #[value(name = "0.3.0")]
-    V0_3,
-    #[value(name = "0.2.0")]
-    V0_2,
-    #[value(name = "0.1.0")]
-    V0_1,
-}
-
-/// What a release understands.
-struct Baseline {
-    version: &'static str,
+/// What the previous release understands.
+#[derive(Debug, Clone, Deserialize)]
+pub(super) struct Release {
+    version: String,
     /// Schema of each kind.
     schemas: BTreeMap<String, Value>,
-    /// Names, engines and kinds of its shipped profiles, one per line; `None` if it has no profiles.
-    profiles: Option<&'static str>,
-    /// Whether an EmergencyStop ends all chaos, and not only runs.
-    stops_all_chaos: bool,
-    /// Whether its suites have `ADDED_STEPS`, objectives and load.
-    has_added_steps: bool,
-    /// Compiled patterns of the schemas.
-    patterns: BTreeMap<String, Option<Regex>>,
+    /// Names, engines and kinds of its shipped profiles.
+    profiles: BTreeSet<String>,
 }
 
 impl Release {
-    fn baseline(self) -> Baseline {
-        let (version, schemas, profiles) = match self {
-            Self::V0_5 => (
-                "0.5.0",
-                include_str!("../../../compat/releases/d1412a56/schemas.json"),
-                Some(include_str!("../../../compat/releases/d1412a56/profiles.txt")),
-            ),
-            Self::V0_4 => (
-                "0.4.0",
-                include_str!("../../../compat/releases/299a4912/schemas.json"),
-                Some(include_str!("../../../compat/releases/299a4912/profiles.txt")),
-            ),
-            Self::V0_3 => (
-                "0.3.0",
-                include_str!("../../../compat/releases/61910003/schemas.json"),
-                Some(include_str!("../../../compat/releases/61910003/profiles.txt")),
-            ),
-            Self::V0_2 => (
-                "0.2.0",
-                include_str!("../../../compat/releases/f56bf154/schemas.json"),
-                Some(include_str!("../../../compat/releases/f56bf154/profiles.txt")),
-            ),
-            Self::V0_1 => {
-                ("0.1.0", include_str!("../../../compat/releases/6695b20/schemas.json"), None)
-            }
-        };
-        Baseline {
-            version,
-            // Without schemas, every object is reported as being of an unknown kind.
-            schemas: serde_json::from_str(schemas).unwrap_or_default(),
-            profiles,
-            stops_all_chaos: self != Self::V0_1,
-            has_added_steps: matches!(self, Self::V0_4 | Self::V0_5),
-            patterns: BTreeMap::new(),
+    /// Parses the value of `--rollback-to`.
+    pub(super) fn parse(version: &str) -> Result<Self, String> {
+        let previous: Self =
+            serde_json::from_str(include_str!("previous-release.json")).map_err(|error| {
+                format!("failed to read the schemas of the previous release: {error}")
+            })?;
+
+        if version != previous.version {
+            return Err(format!(
+                "only a rollback to the previous release, {}, is supported",
+                previous.version
+            ));
         }
+        Ok(previous)
     }
 }
 
@@ -144,20 +101,20 @@ pub(super) async fn list(client: &Client) -> StoredObjects {
 }
 
 /// Returns a problem for each object that would stop a rollback to `release`.
-pub(super) fn check(stored: &StoredObjects, release: Release) -> Vec<Finding> {
-    let mut baseline = release.baseline();
-    let version = baseline.version;
+pub(super) fn check(stored: &StoredObjects, release: &Release) -> Vec<Finding> {
+    let version = &release.version;
+    let mut patterns = Patterns::new();
     let mut findings = Vec::new();
     for (kind, _, effect) in KINDS {
         for object in stored.objects.iter().filter(|object| object.is(GROUP, kind)) {
-            let obstacles = baseline.obstacles(object);
+            let obstacles = release.obstacles(object, &mut patterns);
             if obstacles.is_empty() {
                 continue;
             }
             let fix = match kind {
                 "ExperimentRun" => "wait until it is closed, or stop it",
                 STOP => "remove the chaos that it holds back, then release it",
-                _ if baseline.schemas.contains_key(kind) => "remove or rewrite these, or delete it",
+                _ if release.schemas.contains_key(kind) => "remove or rewrite these, or delete it",
                 _ => "export it, then delete it",
             };
             let message = format!("in {version}, {} {effect}", object.reference());
@@ -179,20 +136,18 @@ fn nothing_found(version: &str) -> Finding {
     Check::Rollback.finding(Status::Ok, message)
 }
 
-impl Baseline {
+impl Release {
     /// Describes each part of an object that the release does not understand.
-    fn obstacles(&mut self, object: &Object) -> Vec<String> {
+    fn obstacles(&self, object: &Object, patterns: &mut Patterns) -> Vec<String> {
         let kind = object.reference().kind.as_str();
         // A suite rewrites its experiments as its own release has them, and is checked itself.
-        if crate::run::suite::owner_of(object).is_some()
-            && self.schemas.contains_key(crate::run::suite::KIND)
-        {
+        if crate::run::suite::owner_of(object).is_some() {
             return Vec::new();
         }
         let Some(schema) = self.schemas.get(kind) else {
             return vec!["unknown kind".to_owned()];
         };
-        let mut validator = Validator { patterns: &mut self.patterns, found: Vec::new() };
+        let mut validator = Validator { patterns, found: Vec::new() };
         let spec = object.spec();
         let status = object.root().get("status");
         validator.visit(&schema["properties"]["spec"], &spec, true);
@@ -211,35 +166,6 @@ impl Baseline {
                 found.push(message);
             }
         }
-        let steps = if self.has_added_steps {
-            Vec::new()
-        } else {
-            spec.get("steps").items().unwrap_or_default()
-        };
-        let needs_built_in = |step: &&Field<'_>| {
-            let own = step.get("experiment");
-            !(own.get("native").is_set() || own.get("template").get("kind").is_set())
-        };
-        let names = steps.iter().filter(needs_built_in).map(|step| step.get("name"));
-        found.extend(
-            names
-                .filter(|name| ADDED_STEPS.contains(&text(name).as_str()))
-                .map(|name| unknown_value(&name)),
-        );
-        let own = steps.iter().flat_map(|step| {
-            ["objectives", "load", "evidenceProbe"].map(|name| step.get("experiment").get(name))
-        });
-        found.extend(
-            own.filter(Field::is_set).map(|field| format!("unknown field {}", field.path())),
-        );
-        if spec.get("edition").is_set()
-            && schema["properties"]["spec"]["properties"]["edition"].is_null()
-        {
-            found.push("its limits would go with the edition; `firebreak check --show-policies --context` prints them, so write them out".to_owned());
-        }
-        if kind == STOP && !self.stops_all_chaos {
-            found.push("a stop ends only runs, and denies no other chaos".to_owned());
-        }
         found
     }
 
@@ -256,7 +182,7 @@ impl Baseline {
             let mut resources = profile.resource.iter();
             profile.name == kind || resources.any(|resource| resource.kind == kind)
         });
-        self.profiles.is_some_and(|names| !is_shipped || names.lines().any(|name| name == kind))
+        !is_shipped || self.profiles.contains(kind)
     }
 
     /// Whether an entry of `permits` names a limit that was added after the release.
@@ -270,9 +196,12 @@ impl Baseline {
     }
 }
 
-/// Validates the schema keywords that have changed since a release.
+/// Compiled patterns of the schemas, by their text.
+type Patterns = BTreeMap<String, Option<Regex>>;
+
+/// Validates the schema keywords that a new release may widen.
 struct Validator<'a> {
-    patterns: &'a mut BTreeMap<String, Option<Regex>>,
+    patterns: &'a mut Patterns,
     found: Vec<String>,
 }
 
@@ -326,15 +255,40 @@ fn unknown_value(field: &Field<'_>) -> String {
 
 #[cfg(test)]
 mod tests {
-    use std::collections::BTreeSet;
-    use std::path::Path;
-
     use serde_json::json;
 
     use super::*;
     use crate::api::crds::{CRD_FILES, schemas};
 
     const BASELINES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/data/released");
+
+    fn previous_release() -> Release {
+        serde_json::from_str(include_str!("previous-release.json")).unwrap()
+    }
+
+    /// Returns a release that lacks some of today's kinds, fields, values and profiles.
+    fn narrower_release() -> Release {
+        let mut release = previous_release();
+        release.schemas.remove("ExperimentSuite");
+        release.profiles.retain(|name| name != "vault" && name != "FoundationDBCluster");
+
+        let limits = "/spec/properties/limits/properties";
+        let pending = "/status/properties/pending/items/properties";
+        #[rustfmt::skip]
+        let edits = [
+            (POLICY, "/spec/properties".to_owned(), json!({"onBreach": null})),
+            (POLICY, "/spec/properties/protects/properties".to_owned(), json!({"namespaces": {"type": "object"}})),
+            (POLICY, limits.to_owned(), json!({"database": {"properties": {"writeStalls": null}}})),
+            (POLICY, limits.to_owned(), json!({"maxDurations": {"additionalProperties": {"pattern": "^[0-9]+h$"}}})),
+            (STOP, "/spec".to_owned(), json!({"required": ["reason"]})),
+            ("NotificationRoute", pending.to_owned(), json!({"event": {"enum": ["Breach"]}})),
+        ];
+        for (kind, pointer, patch) in edits {
+            let fields = &mut release.schemas.get_mut(kind).unwrap()["properties"];
+            json_patch::merge(fields.pointer_mut(&pointer).unwrap(), &patch);
+        }
+        release
+    }
 
     fn object(kind: &str, spec: &Value) -> Object {
         let metadata = json!({"name": "first"});
@@ -345,52 +299,50 @@ mod tests {
         .unwrap()
     }
 
-    /// Returns the obstacles other than missing fields, which the short specs of these tests have.
-    fn obstacles(release: Release, object: &Object) -> String {
-        let mut found = release.baseline().obstacles(object);
-        found.retain(|text| !text.starts_with("missing field") || text.contains(".sql."));
+    /// Returns the obstacles other than the missing fields that the short specs of these tests have in every release.
+    fn obstacles(release: &Release, object: &Object) -> String {
+        let mut found = release.obstacles(object, &mut Patterns::new());
+        if !object.is(GROUP, STOP) {
+            found.retain(|text| !text.starts_with("missing field"));
+        }
         found.join("; ")
     }
 
     #[test]
-    fn additions_are_obstacles_only_for_the_releases_before_them() {
-        let databases = |name: &str| json!({"protects": {"databases": [name]}});
-        let sql = json!({"engine": "PostgreSQL", "database": "app", "credentialsSecret": "app"});
-        // The kind, the spec, what is reported, and whether 0.2.0 lacks it too.
-        #[rustfmt::skip]
-        let rows = [
-            (POLICY, json!({"teams": {"isolate": true}}), "unknown field spec.teams", true),
-            (POLICY, json!({"limits": {"database": {"writeStalls": "Deny"}}}), "unknown field spec.limits.database.writeStalls", true),
-            (POLICY, json!({"onBreach": "Abort"}), "unknown field spec.onBreach", false),
-            (POLICY, json!({"limits": {"maxDurations": {"PodKill": "1d"}}}), "unknown value \"1d\" in spec.limits.maxDurations", false),
-            (POLICY, json!({"protects": {"namespaces": ["shop"]}}), "unknown value [\"shop\"] in spec.protects.namespaces", false),
-            (POLICY, databases("vault"), "unknown value \"vault\" in spec.protects.databases[0]", false),
-            (POLICY, databases("my-own-profile"), "unknown value \"my-own-profile\"", false),
-            (POLICY, databases("FoundationDBCluster"), "unknown value \"FoundationDBCluster\"", true),
-            (POLICY, databases("openbao"), "unknown value \"openbao\"", true),
-            (EXEMPTION, json!({"only": {"experiment": "drill"}}), "unknown field spec.only", true),
-            (EXEMPTION, json!({"permits": ["database.writeStalls"]}), "unknown value \"database.writeStalls\" in spec.permits[0]", true),
-            (EXEMPTION, json!({"permits": ["database.quorum"]}), "unknown value \"database.quorum\"", false),
-            ("SanctionedExperiment", json!({"native": {"restore": {}}}), "unknown field spec.native.restore", false),
-            ("SanctionedExperiment", json!({"safety": {"probes": [{"sql": sql}]}}), "missing field spec.safety.probes[0].sql.host", false),
-            ("ExperimentSuite", json!({}), "unknown kind", true),
-            (STOP, json!({"reason": "incident"}), "ends only runs", false),
-        ];
-        for (kind, spec, expected, is_new) in rows {
-            let object = object(kind, &spec);
-            let [second, first] =
-                [Release::V0_2, Release::V0_1].map(|release| obstacles(release, &object));
-            assert_eq!(first.matches(expected).count(), 1, "{spec}: {first}");
-            assert_eq!(second, if is_new { first } else { String::new() }, "{spec}");
-        }
+    fn only_the_previous_release_can_be_named() {
+        let version = previous_release().version;
+        assert_eq!(Release::parse(&version).unwrap().version, version);
+
+        let refusal = format!("only a rollback to the previous release, {version}, is supported");
+        assert_eq!(Release::parse("0.5.0").unwrap_err(), refusal);
     }
 
     #[test]
-    fn edition_is_an_obstacle_for_every_release_so_far() {
-        let policy = object(POLICY, &json!({"edition": 2027}));
-        for release in Release::value_variants() {
-            let found = obstacles(*release, &policy);
-            assert!(found.contains("unknown field spec.edition; its limits would go"), "{found}");
+    fn additions_are_obstacles_only_for_a_release_that_lacks_them() {
+        let databases = |name: &str| json!({"protects": {"databases": [name]}});
+        #[rustfmt::skip]
+        let rows = [
+            (POLICY, json!({"onBreach": "Abort"}), "unknown field spec.onBreach"),
+            (POLICY, json!({"limits": {"database": {"writeStalls": "Deny"}}}), "unknown field spec.limits.database.writeStalls"),
+            (POLICY, json!({"limits": {"maxDurations": {"PodKill": "1d"}}}), "unknown value \"1d\" in spec.limits.maxDurations.PodKill"),
+            (POLICY, json!({"protects": {"namespaces": ["shop"]}}), "unknown value [\"shop\"] in spec.protects.namespaces"),
+            (POLICY, databases("vault"), "unknown value \"vault\" in spec.protects.databases[0]"),
+            (POLICY, databases("FoundationDBCluster"), "unknown value \"FoundationDBCluster\" in spec.protects.databases[0]"),
+            (POLICY, databases("my-own-profile"), ""),
+            (POLICY, databases("*"), ""),
+            (POLICY, databases("StatefulSet"), ""),
+            (POLICY, databases("Cluster.postgresql.cnpg.io"), ""),
+            (EXEMPTION, json!({"permits": ["database.writeStalls"]}), "unknown value \"database.writeStalls\" in spec.permits[0]"),
+            (EXEMPTION, json!({"permits": ["database.quorum"]}), ""),
+            ("ExperimentSuite", json!({}), "unknown kind"),
+            (STOP, json!({}), "missing field spec.reason"),
+        ];
+
+        let (previous, narrower) = (previous_release(), narrower_release());
+        for (kind, spec, expected) in rows {
+            let object = object(kind, &spec);
+            assert_eq!(obstacles(&narrower, &object), expected, "{spec}");
+            assert_eq!(obstacles(&previous, &object), "", "{spec}");
         }
     }
 
@@ -399,48 +351,27 @@ mod tests {
         let mut route = object("NotificationRoute", &json!({})).into_value();
         route["status"] = json!({"later": 1, "pending": [{"event": "RiskFound"}]});
         assert_eq!(
-            obstacles(Release::V0_2, &Object::new(route).unwrap()),
+            obstacles(&narrower_release(), &Object::new(route).unwrap()),
             "unknown value \"RiskFound\" in status.pending[0].event"
         );
     }
 
     #[test]
-    fn what_the_first_release_stored_is_no_obstacle() {
-        let read = |file: &str| {
-            let text = std::fs::read_to_string(format!("{BASELINES}/6695b20/stored/{file}.json"));
-            Object::new(serde_json::from_str(&text.unwrap()).unwrap()).unwrap()
-        };
-        let mut objects = ["experiment", "open-run", "closed-run"].map(read).to_vec();
-        let databases = ["*", "StatefulSet", "Cluster.postgresql.cnpg.io"];
-        objects.push(object(POLICY, &json!({"protects": {"databases": databases}})));
-        let errors = Vec::new();
-        let stored = StoredObjects { objects, errors };
-        for release in Release::value_variants() {
-            assert_eq!(check(&stored, *release), [nothing_found(release.baseline().version)]);
-        }
-    }
-
-    #[test]
-    fn overrides_are_obstacles_only_before_the_fifth_release() {
-        let text = std::fs::read_to_string(format!("{BASELINES}/d1412a56/stored/cluster.json"));
+    fn what_the_previous_release_stored_is_no_obstacle() {
+        let commit = std::fs::read_to_string(format!("{BASELINES}/commit")).unwrap();
+        let text =
+            std::fs::read_to_string(format!("{BASELINES}/{}/stored/cluster.json", &commit[..8]));
         let list: Value = serde_json::from_str(&text.unwrap()).unwrap();
         let items = list["items"].as_array().unwrap().iter();
         let objects = items.map(|item| Object::new(item.clone()).unwrap()).collect();
         let stored = StoredObjects { objects, errors: Vec::new() };
-        assert_eq!(check(&stored, Release::V0_5), [nothing_found("0.5.0")]);
-        let exemption = stored.objects.iter().find(|object| object.is(GROUP, EXEMPTION)).unwrap();
-        assert!(obstacles(Release::V0_4, exemption).contains("unknown field spec.override"));
+
+        let release = previous_release();
+        assert_eq!(check(&stored, &release), [nothing_found(&release.version)]);
     }
 
     #[test]
-    fn built_in_steps_of_the_fourth_release_are_obstacles_only_before_it() {
-        let suite = object("ExperimentSuite", &json!({"steps": [{"name": ADDED_STEPS[0]}]}));
-        let found = [Release::V0_3, Release::V0_4, Release::V0_5].map(|to| obstacles(to, &suite));
-        assert_eq!(found, ["unknown value \"primary-shutdown\" in spec.steps[0].name", "", ""]);
-    }
-
-    #[test]
-    fn obstacles_and_list_errors_fail_only_the_check_of_one_release() {
+    fn obstacle_is_a_problem_and_list_error_is_not_verified() {
         let stored = StoredObjects {
             objects: vec![object(POLICY, &json!({"onBreach": "Abort"}))],
             errors: vec!["experimentruns is forbidden".to_owned()],
@@ -448,9 +379,9 @@ mod tests {
         let statuses = |findings: Vec<Finding>| -> Vec<Status> {
             findings.iter().map(|finding| finding.status).collect()
         };
-        assert_eq!(statuses(check(&stored, Release::V0_2)), [Status::NotVerified]);
+        assert_eq!(statuses(check(&stored, &previous_release())), [Status::NotVerified]);
         let both = [Status::Problem, Status::NotVerified];
-        assert_eq!(statuses(check(&stored, Release::V0_1)), both);
+        assert_eq!(statuses(check(&stored, &narrower_release())), both);
     }
 
     #[test]
@@ -463,14 +394,6 @@ mod tests {
             let is_crd = |crd: &&str| names.iter().all(|name| crd.contains(name.as_str()));
             assert!(CRD_FILES.iter().any(is_crd), "{kind}");
         }
-    }
-
-    #[test]
-    fn every_earlier_release_can_be_named() {
-        let entries = Path::new(BASELINES).read_dir().unwrap();
-        let recorded =
-            entries.filter(|entry| entry.as_ref().unwrap().path().join("install.yaml").exists());
-        assert_eq!(recorded.count(), Release::value_variants().len());
     }
 
     /// Adds each keyword that differs between two schemas, with the name of its field.
@@ -498,21 +421,13 @@ mod tests {
     #[test]
     fn validator_covers_every_keyword_that_has_changed() {
         let mut found = BTreeSet::new();
-        for release in Release::value_variants() {
-            let baseline = release.baseline();
-            assert!(baseline.schemas.len() >= 7);
-            for (kind, old) in &baseline.schemas {
-                let (_, new) = schemas().iter().find(|(name, _)| name == kind).unwrap();
-                changed_keywords(kind, old, new, &mut found);
-            }
+        for (kind, old) in &previous_release().schemas {
+            let (_, new) = schemas().iter().find(|(name, _)| name == kind).unwrap();
+            changed_keywords(kind, old, new, &mut found);
         }
-        // CEL rules were widened only for new fields and values; `tests/integration/releases/released.rs` lists them.
+        // A CEL rule may be widened only for new fields and values, which `Validator` finds.
+        // `tests/integration/releases/released.rs` lists those rules.
         found.retain(|change| !change.ends_with(" x-kubernetes-validations"));
-        // Only `rule NAME` is longer than before, and the old pattern rejects it.
-        // A default rejects nothing. That of `state` is now applied when a policy is read.
-        assert_eq!(
-            found,
-            BTreeSet::from(["permits maxLength".to_owned(), "state default".to_owned()])
-        );
+        assert_eq!(found, BTreeSet::new());
     }
 }

@@ -1,6 +1,6 @@
 //! Tests `firebreak doctor` against a real API server, while parts of the installation fail in turn.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::cli::cli_reads::firebreak;
 use crate::harness::replicas::ReplicaSettings;
@@ -56,11 +56,9 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     check_unconfined(cluster, &flags);
     check_memory(cluster, &flags);
 
-    let policy = ["blastradiuspolicy", "guarded"];
-    let abort = json!({"spec": {"onBreach": "Abort"}}).to_string();
-    let patch = ["patch", "--type=merge", "--patch", &abort];
-    cluster.kubectl(&[&patch[..], &policy].concat()).succeeds();
     check_rollback(&flags);
+
+    let policy = ["blastradiuspolicy", "guarded"];
     cluster.kubectl(&["delete", "clusterrolebinding", "firebreak-stops"]).succeeds();
     expect(&flags, 1, &[("Stops", "Problem"), ("Webhook", "Ok")]);
 
@@ -81,15 +79,11 @@ fn check_without_permissions(flags: &[&str]) {
     }
 }
 
-/// Expects a policy with `onBreach`, which 0.2.0 introduced.
 fn check_rollback(flags: &[&str]) {
     let report = expect(flags, 0, &[]);
     assert!(!report.to_string().to_lowercase().contains("rollback"), "{report}");
-    let to = |version| [flags, &["--rollback-to", version]].concat();
-    expect(&to("0.2.0"), 0, &[("Rollback", "Ok")]);
-    let report = expect(&to("0.1.0"), 1, &[("Rollback", "Problem")]);
-    let details = &report["findings"][0]["details"];
-    assert_eq!(*details, json!(["unknown field spec.onBreach"]));
+
+    expect(&[flags, &["--rollback-to=0.6.0"]].concat(), 0, &[("Rollback", "Ok")]);
 }
 
 fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
