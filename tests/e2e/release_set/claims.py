@@ -37,6 +37,19 @@ UPGRADE_DURING_A_RUN = Check("e2e/long/test_installation.py::test_runs_survive_a
 UPGRADE_WITH_HISTORY = Check(
     "e2e/long/test_installation.py::test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback", 4
 )
+# Each takes seconds, and needs no node.
+PREVIOUS_MANUAL = [
+    Check(f"e2e/long/test_previous_manual.py::{name}", 0)
+    for name in (
+        "test_commands_give_their_exit_code_and_output",
+        "test_commands_in_the_text_are_accepted",
+        "test_flags_in_the_text_are_accepted_by_the_same_commands",
+        "test_policy_examples_get_their_verdicts",
+        "test_objects_settings_and_project_files_are_accepted",
+        "test_files_chart_values_and_other_names_exist",
+        "test_helm_commands_render_the_chart",
+    )
+]
 
 QUICK_START = Check("conformance/test_quick_start_page.py::test_quick_start_protects_a_real_database", 6)
 LITMUS = Check("conformance/test_conformance.py::test_scenario[engine-is-stopped-and-resumed]", 3)
@@ -90,6 +103,11 @@ CLAIMS = [
     Claim(
         "open runs continue under the new leader. If something goes wrong, roll back",
         [UPGRADE_DURING_A_RUN, UPGRADE_WITH_HISTORY],
+        "docs/upgrading.md",
+    ),
+    Claim(
+        "The commands and examples of the previous manual keep working, apart from the steps in the changelog",
+        PREVIOUS_MANUAL,
         "docs/upgrading.md",
     ),
 ]
