@@ -31,12 +31,7 @@
     clippy::print_stdout,
     reason = "tests read files, spawn processes and print their progress"
 )]
-#![allow(
-    clippy::wildcard_imports,
-    reason = "an inline module `long` shares the imports of its file, as a module of unit tests does"
-)]
 
-#[allow(dead_code, unused_imports, reason = "the harness has helpers that no test uses yet")]
 mod harness;
 mod support;
 mod tiers;
@@ -74,7 +69,6 @@ use harness::{Binaries, TestCluster, lock};
 use libtest_mimic::{Arguments, Trial};
 use support::concurrent::{ConcurrentTest, ConcurrentTests};
 use support::pool::Pool;
-use tiers::is_in_selected_tier;
 
 /// A named test or command that needs a cluster.
 type Test = (&'static str, fn(&TestCluster));
@@ -92,41 +86,35 @@ macro_rules! tests {
 
 /// Tests that have exclusive use of a cluster, in the order in which they run.
 const TESTS: &[Test] = tests! {
-    harness::long: credentials_authenticate_as_the_right_user,
+    harness::self_tests: credentials_authenticate_as_the_right_user,
         stateful_set_recreates_a_deleted_pod,
         objects_survive_etcd_and_api_server_restarts,
         stub_crds_match_the_upstream_crds,
         loaded_snapshot_is_not_changed_by_controllers,
         failed_test_leaves_nothing_for_the_next;
     guard::agreement: api_server_and_cli_agree_on_every_example;
-    guard::agreement::long: api_server_and_cli_agree_on_every_example;
-    guard::long::peers: both_check_the_spec_but_only_firebreak_checks_the_impact,
+    guard::peers: both_check_the_spec_but_only_firebreak_checks_the_impact,
         validating_admission_policies_deny_what_they_can_express;
     cli::console: every_page_and_action_works_in_a_browser;
     server::history: denials_runs_and_notifications_survive_a_change_of_leader;
     guard::maintenance: concurrent_removals_never_add_up_to_a_breach,
         reservations_do_not_hold_up_ordinary_work;
-    guard::maintenance::long: concurrent_removals_never_add_up_to_a_breach;
     guard::own_removal: removal_of_a_guard_warns_notifies_and_fails_the_doctor;
-    guard::slow_server::long: quorum_holds_while_the_api_server_is_slow,
+    guard::slow_server: quorum_holds_while_the_api_server_is_slow,
         on_call_can_work_while_the_api_server_is_slow;
     guard::edition: short_policy_guards_chaos_maintenance_and_data;
     guard::updates: every_kind_of_request_reaches_the_guard_on_updates;
     guard::overrides: on_call_gets_past_a_denial_and_an_administrator_past_an_outage;
     guard::deletions: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
         claim_stays_guarded_after_its_workload_is_gone;
-    guard::deletions::long: every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
-        claim_stays_guarded_after_its_workload_is_gone;
     guard::kept_volumes: database_comes_back_on_volumes_that_firebreak_can_only_retain,
         claims_deleted_at_the_same_moment_leave_a_quorum;
     cluster::proxy: notifications_go_through_https_proxy;
     manifests::confinement: stolen_token_cannot_write,
         sync_cannot_undo_a_stop_while_firebreak_is_down;
-    manifests::confinement::long: stolen_token_cannot_write,
-        sync_cannot_undo_a_stop_while_firebreak_is_down;
-    manifests::long::roles: each_role_can_do_its_job_and_nothing_else,
+    manifests::roles: each_role_can_do_its_job_and_nothing_else,
         team_sees_only_its_namespaces;
-    docs::long::set_up: guides_leave_nothing_open;
+    docs::set_up: guides_leave_nothing_open;
     admit::identities: approvals_and_exemptions_name_real_users,
         author_needs_what_the_experiment_uses;
     guard::bypasses: every_bypass_attempt_is_blocked;
@@ -134,83 +122,78 @@ const TESTS: &[Test] = tests! {
         hanging_guard_does_not_block_the_controller,
         failing_closed_on_updates_causes_repeated_kills;
     guard::controllers: recorded_traffic_is_admitted_under_each_chart,
-        ordinary_work_on_a_database_is_not_blocked;
-    guard::controllers::long: experiment_is_not_counted_against_itself_under_each_chart,
+        ordinary_work_on_a_database_is_not_blocked,
+        experiment_is_not_counted_against_itself_under_each_chart,
         operators_delete_their_pods_and_imitators_do_not,
         tenant_with_a_controllers_name_cannot_forge_records,
         repeated_denials_end_and_are_reported,
         failed_authorization_check_starts_no_loop,
         only_declared_chaos_waits_while_firebreak_is_down;
     cli::cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
-    cli::long::doctor: findings_follow_the_installation_and_nothing_is_stored;
-    cli::long::version: server_version_follows_the_installation;
-    cluster::long::client_auth: api_server_client_certificate_is_accepted,
+    cli::doctor: findings_follow_the_installation_and_nothing_is_stored;
+    cli::version: server_version_follows_the_installation;
+    cluster::client_auth: api_server_client_certificate_is_accepted,
         client_certificate_from_another_ca_is_rejected;
-    manifests::install::long: single_manifest_installs_and_uninstalls_everything,
+    manifests::install: single_manifest_installs_and_uninstalls_everything,
         webhooks_are_deleted_with_their_owner_namespace,
         overlays_are_accepted,
         service_account_has_least_privilege,
-        chart_matches_manifest_and_uninstalls_cleanly;
-    manifests::install: cluster_works_and_restarts_while_webhook_is_down;
-    docs::long::quick_start: getting_started_commands_work_as_documented;
+        chart_matches_manifest_and_uninstalls_cleanly,
+        cluster_works_and_restarts_while_webhook_is_down;
+    docs::quick_start: getting_started_commands_work_as_documented;
     releases::upgrade: user_objects_stay_in_effect_after_upgrade;
     guard::reservations: concurrent_creations_are_admitted_exactly_up_to_the_limit,
-        object_denied_by_another_webhook_is_reserved_until_expiry;
-    guard::reservations::long: concurrent_creations_are_admitted_exactly_up_to_the_limit,
+        object_denied_by_another_webhook_is_reserved_until_expiry,
         dry_runs_reserve_nothing_and_generated_names_are_reserved,
         orphaned_reservation_does_not_block_its_own_retry;
-    guard::end_to_end::long: admitted_chaos_is_reserved_observed_and_released;
-    guard::end_to_end: guard_recovers_from_etcd_and_api_server_outages,
+    guard::end_to_end: admitted_chaos_is_reserved_observed_and_released,
+        guard_recovers_from_etcd_and_api_server_outages,
         retry_is_admitted_after_guard_is_killed_before_responding;
-    api::long::policy_forms: short_forms_are_stored_and_mistakes_get_warnings;
-    model::long::profiles: profile_follows_its_custom_resource_and_reports_what_is_missing;
+    api::policy_forms: short_forms_are_stored_and_mistakes_get_warnings;
+    model::profiles: profile_follows_its_custom_resource_and_reports_what_is_missing;
     cluster::restarts: no_review_is_lost_while_replicas_and_certs_are_replaced,
-        no_review_is_lost_during_ca_rotation;
-    cluster::restarts::long: no_review_is_lost_while_replicas_and_certs_are_replaced,
         no_review_is_lost_during_ca_rotation;
     manifests::rbac: every_permission_is_used_and_none_is_missing,
         only_the_lease_is_written_in_steady_state;
-    manifests::rbac::long: only_the_lease_is_written_in_steady_state;
     server::audits: reports_follow_their_objects_and_use_every_permission;
     cluster::staleness: stale_cache_fails_closed,
         watches_follow_crd_removal_and_reinstall;
     backup::backups: injection_is_stored_and_idempotent_for_every_sample,
-        mutating_webhook_fails_open_unless_configured_otherwise;
-    backup::backups::long: dry_run_has_no_side_effects,
+        mutating_webhook_fails_open_unless_configured_otherwise,
+        dry_run_has_no_side_effects,
         ambiguous_or_invalid_defaults_are_denied;
-    backup::long::backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
-    backup::backup_objects::long: backup_objects_are_reconciled_and_user_edits_are_kept,
-        unprotected_databases_are_reported;
-    backup::backup_objects: database_that_missed_its_backups_is_reported_and_gets_them_later;
-    backup::long::storage: storage_is_probed_when_annotated;
+    backup::backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
+    backup::backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
+        unprotected_databases_are_reported,
+        database_that_missed_its_backups_is_reported_and_gets_them_later;
+    backup::storage: storage_is_probed_when_annotated;
     run::restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
-    backup::long::gitops: injected_backups_survive_every_write_method;
+    backup::gitops: injected_backups_survive_every_write_method;
     guard::drains: deletions_by_users_are_judged_but_controllers_are_trusted,
-        drain_retries_while_denied_and_proceeds_when_guard_is_down;
-    guard::drains::long: exemption_of_a_run_covers_its_deletions_and_no_others;
-    run::scheduling::long: emergency_stop_aborts_active_runs_and_skips_new_ones;
-    run::scheduling: new_leader_does_not_inject_again;
+        drain_retries_while_denied_and_proceeds_when_guard_is_down,
+        exemption_of_a_run_covers_its_deletions_and_no_others;
+    run::scheduling: emergency_stop_aborts_active_runs_and_skips_new_ones,
+        new_leader_does_not_inject_again;
     run::supervise::stops: emergency_stop_ends_the_chaos_of_every_tool_until_resumed,
         stop_all_ends_the_chaos_of_every_tool_while_firebreak_is_down;
     run::supervise::syncs: sync_is_admitted_and_restarts_no_chaos,
         sync_needs_consent_and_no_webhook_for_what_is_unchanged;
     run::supervise::tool_authorization: stop_ends_chaos_and_never_touches_the_child_of_a_running_schedule;
     run::supervise::breaches: breaches_are_aborted_or_reported_and_stalls_are_reported;
-    run::native_faults::long: stress_pod_runs_on_the_pinned_node_and_is_removed;
-    run::denials::long: audited_job_of_a_run_is_listed_once;
-    run::native_faults: stop_reverts_a_scale_down_while_firebreak_is_down;
-    run::suites::long: thirty_databases_climb_through_a_change_of_leader,
+    run::native_faults: stress_pod_runs_on_the_pinned_node_and_is_removed,
+        stop_reverts_a_scale_down_while_firebreak_is_down;
+    run::denials: audited_job_of_a_run_is_listed_once;
+    run::suites: thirty_databases_climb_through_a_change_of_leader,
         failures_stop_a_database_and_then_the_suite,
         suite_whose_runs_are_skipped_is_overdue_and_says_so,
         suite_acts_for_its_author_and_follows_its_selection;
-    run::suites: suite_acts_for_its_author_and_follows_its_selection;
-    cli::long::fleet: frozen_cluster_is_reported_and_delays_no_other;
+    cli::fleet: frozen_cluster_is_reported_and_delays_no_other;
     risk::upgrade_nodes: printed_steps_cause_no_outage_that_they_do_not_announce;
-    risk::long::risks: server_exports_and_notifies_findings,
+    risk::risks: server_exports_and_notifies_findings,
         view_role_gets_findings_and_one_line_of_unknowns;
-    risk::long::node_loss: members_stay_pending_or_come_back_as_predicted;
+    risk::node_loss: members_stay_pending_or_come_back_as_predicted;
     manifests::removal: uninstall_ends_active_runs_first;
-    playground::long: library_runs_and_example_database_recovers_from_pod_deletion;
+    playground: library_runs_and_example_database_recovers_from_pod_deletion;
 };
 
 /// Tests that run concurrently on one cluster. They come last, because their runs miss deadlines while
@@ -233,18 +216,18 @@ const CONCURRENT_TESTS: &[ConcurrentTest] = tests! {
 /// Tests that need upstream data, mostly because backups are not injected under stub CRDs.
 /// Each is also listed in [`TESTS`].
 const UPSTREAM_TESTS: &[Test] = tests! {
-    harness::long: stub_crds_match_the_upstream_crds;
+    harness::self_tests: stub_crds_match_the_upstream_crds;
     backup::backups: injection_is_stored_and_idempotent_for_every_sample,
-        mutating_webhook_fails_open_unless_configured_otherwise;
-    backup::backups::long: dry_run_has_no_side_effects,
+        mutating_webhook_fails_open_unless_configured_otherwise,
+        dry_run_has_no_side_effects,
         ambiguous_or_invalid_defaults_are_denied;
-    backup::long::backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
-    backup::backup_objects::long: backup_objects_are_reconciled_and_user_edits_are_kept,
-        unprotected_databases_are_reported;
-    backup::backup_objects: database_that_missed_its_backups_is_reported_and_gets_them_later;
-    backup::long::gitops: injected_backups_survive_every_write_method;
+    backup::backup_lifecycle: injected_backups_follow_their_owner_through_kubectl_and_helm;
+    backup::backup_objects: backup_objects_are_reconciled_and_user_edits_are_kept,
+        unprotected_databases_are_reported,
+        database_that_missed_its_backups_is_reported_and_gets_them_later;
+    backup::gitops: injected_backups_survive_every_write_method;
     manifests::rbac: every_permission_is_used_and_none_is_missing;
-    backup::long::storage: storage_is_probed_when_annotated;
+    backup::storage: storage_is_probed_when_annotated;
     run::restores: drills_respect_crds_rbac_and_quotas_and_leave_nothing;
 };
 
@@ -289,11 +272,9 @@ fn main() -> ExitCode {
         return run_command(*command);
     }
     let mut arguments = Arguments::from_args();
-    let exclusive = TESTS.iter().map(|(name, _)| *name);
-    let names: Vec<&str> =
-        exclusive.chain(CONCURRENT_TESTS.iter().map(|(name, _)| *name)).collect();
-    let other_tier = names.iter().filter(|name| !is_in_selected_tier(name, &names));
-    arguments.skip.extend(other_tier.map(|name| (*name).to_owned()));
+    for name in tiers::SHORT_TIER {
+        assert!(TESTS.iter().any(|(test, _)| test == name), "the short tier names no test: {name}");
+    }
     let selected_concurrent =
         CONCURRENT_TESTS.iter().filter(|(name, _)| is_selected(&arguments, name));
     let concurrent = ConcurrentTests::new(selected_concurrent.copied().collect());
@@ -310,12 +291,15 @@ fn main() -> ExitCode {
     let pool = Arc::new(binaries.map(|binaries| Pool::new(binaries, size)));
     arguments.test_threads = Some(size);
     let concurrent = Arc::new(concurrent);
-    let shared = CONCURRENT_TESTS.iter().map(|(name, _)| {
-        let concurrent = Arc::clone(&concurrent);
-        trial(name, &arguments, &pool, move |pool| concurrent.wait(name, pool))
-    });
-    let exclusive =
-        TESTS.iter().map(|(name, test)| trial(name, &arguments, &pool, |pool| pool.run(*test)));
+    let shared =
+        CONCURRENT_TESTS.iter().filter(|(name, _)| tiers::includes(name)).map(|(name, _)| {
+            let concurrent = Arc::clone(&concurrent);
+            trial(name, &arguments, &pool, move |pool| concurrent.wait(name, pool))
+        });
+    let exclusive = TESTS
+        .iter()
+        .filter(|(name, _)| tiers::includes(name))
+        .map(|(name, test)| trial(name, &arguments, &pool, |pool| pool.run(*test)));
     let conclusion = libtest_mimic::run(&arguments, exclusive.chain(shared).collect());
     if let Ok(pool) = &*pool {
         pool.shutdown(conclusion.has_failed());
@@ -391,12 +375,14 @@ fn is_ignored_for_upstream(name: &str) -> bool {
     needs_upstream(name) && upstream::configured().is_none() && !upstream::dir().is_dir()
 }
 
-/// Whether a test matches the filters on the command line.
+/// Whether a test is in the selected tier, and matches the filters on the command line.
 fn is_selected(arguments: &Arguments, name: &str) -> bool {
     let matches = |filter: &String| {
         if arguments.exact { name == filter } else { name.contains(filter.as_str()) }
     };
-    arguments.filter.as_ref().is_none_or(matches) && !arguments.skip.iter().any(matches)
+    tiers::includes(name)
+        && arguments.filter.as_ref().is_none_or(matches)
+        && !arguments.skip.iter().any(matches)
 }
 
 /// Whether a tier or a name was given. A plain `cargo test` must not build a control plane unasked.

@@ -136,6 +136,22 @@ pub struct OverrideSpec {
     pub data: bool,
 }
 
+/// An override as commands and pages show it.
+#[derive(Debug, Clone, PartialEq, Serialize)]
+pub(crate) struct Override {
+    pub(crate) name: String,
+    /// What it admits, and for which databases.
+    pub(crate) effect: String,
+    pub(crate) author: Option<String>,
+    pub(crate) approver: Option<String>,
+    /// How to get the approval of a second person, while a policy requires one.
+    pub(crate) pending: Option<String>,
+    pub(crate) reason: String,
+    pub(crate) until: jiff::Timestamp,
+    /// Empty if it covers all.
+    pub(crate) namespaces: Vec<String>,
+}
+
 /// Observed state of an Exemption.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]

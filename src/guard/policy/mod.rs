@@ -57,7 +57,6 @@ pub(crate) use limits::caveats;
 pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
-pub(crate) use overrides::Override;
 pub(crate) use overrides::command as override_command;
 pub(crate) use profile::{profile_errors, profile_state};
 pub use protects::ProtectedSelector;

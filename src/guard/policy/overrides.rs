@@ -10,8 +10,7 @@ use jiff::Timestamp;
 use super::account::matches_user;
 use super::{Enforcement, Exemption, Maintenance, PolicyCase, PolicySet, Violation};
 use crate::api::policy::deletions::DeletionsSpec;
-use crate::api::policy::exemption::ExemptionSpec;
-use crate::api::policy::exemption::OverrideSpec;
+use crate::api::policy::exemption::{ExemptionSpec, Override, OverrideSpec};
 use crate::base::object::{Object, Unreadable, escape_to_one_line};
 use crate::base::request::User;
 use crate::base::shell::shell_quote;
@@ -23,22 +22,6 @@ pub(crate) const MAX_VALIDITY: Duration = Duration::from_hours(24);
 pub(crate) const ANY: &str = "*";
 /// The one entry of its `permits`.
 pub(crate) const PERMIT: &str = "Override";
-
-/// An override as commands and pages show it.
-#[derive(Debug, Clone, PartialEq, serde::Serialize)]
-pub(crate) struct Override {
-    pub(crate) name: String,
-    /// What it admits, and for which databases.
-    pub(crate) effect: String,
-    pub(crate) author: Option<String>,
-    pub(crate) approver: Option<String>,
-    /// How to get the approval of a second person, while a policy requires one.
-    pub(crate) pending: Option<String>,
-    pub(crate) reason: String,
-    pub(crate) until: Timestamp,
-    /// Empty if it covers all.
-    pub(crate) namespaces: Vec<String>,
-}
 
 impl Override {
     pub(crate) fn end_command(&self) -> String {

@@ -1,3 +1,3 @@
 //! The types of the CRDs.
 
-pub(crate) mod long;
+pub(crate) mod policy_forms;

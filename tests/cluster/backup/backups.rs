@@ -405,55 +405,51 @@ fn delete_databases(cluster: &TestCluster) {
     cluster.kubectl(&delete).succeeds();
 }
 
-pub(crate) mod long {
-    use super::*;
+pub(crate) fn dry_run_has_no_side_effects(cluster: &TestCluster) {
+    let fixture = BackupFixture::start(cluster);
+    let before = cluster.audit_events().len();
+    let dry = fixture.dry_run(&xtradb("dry"));
+    assert!(dry["spec"]["backup"].is_object(), "{dry}");
+    let get = ["get", "perconaxtradbcluster", "dry", "--namespace", NAMESPACE];
+    cluster.kubectl(&get).fails();
+    let requests = cluster.audit_events();
+    let account = crate::harness::audit::ACCOUNT;
+    let writes = requests.iter().skip(before);
+    let writes = writes.filter(|it| it.user == account && it.is_write());
+    // The leader keeps renewing its Lease and updating the status of the BackupDefaults.
+    let ignored = ["leases", "backupdefaults/status"];
+    let writes = writes.filter(|it| !ignored.contains(&it.resource.as_str()));
+    let writes: Vec<String> =
+        writes.map(|it| format!("{} {} {}", it.verb, it.resource, it.name)).collect();
+    assert!(writes.is_empty(), "{writes:?}");
+    let create = cluster.kubectl(&["create", "-f", "-"]);
+    create.input(xtradb("dry").to_string()).succeeds();
+    let stored = cluster.kubectl(&get).json();
+    assert_ne!(stored["spec"], dry["spec"]);
+    assert_eq!(without_stamp(&stored)["spec"], dry["spec"]);
+    delete_databases(cluster);
+}
 
-    pub(crate) fn dry_run_has_no_side_effects(cluster: &TestCluster) {
-        let fixture = BackupFixture::start(cluster);
-        let before = cluster.audit_events().len();
-        let dry = fixture.dry_run(&xtradb("dry"));
-        assert!(dry["spec"]["backup"].is_object(), "{dry}");
-        let get = ["get", "perconaxtradbcluster", "dry", "--namespace", NAMESPACE];
-        cluster.kubectl(&get).fails();
-        let requests = cluster.audit_events();
-        let account = crate::harness::audit::ACCOUNT;
-        let writes = requests.iter().skip(before);
-        let writes = writes.filter(|it| it.user == account && it.is_write());
-        // The leader keeps renewing its Lease and updating the status of the BackupDefaults.
-        let ignored = ["leases", "backupdefaults/status"];
-        let writes = writes.filter(|it| !ignored.contains(&it.resource.as_str()));
-        let writes: Vec<String> =
-            writes.map(|it| format!("{} {} {}", it.verb, it.resource, it.name)).collect();
-        assert!(writes.is_empty(), "{writes:?}");
-        let create = cluster.kubectl(&["create", "-f", "-"]);
-        create.input(xtradb("dry").to_string()).succeeds();
-        let stored = cluster.kubectl(&get).json();
-        assert_ne!(stored["spec"], dry["spec"]);
-        assert_eq!(without_stamp(&stored)["spec"], dry["spec"]);
-        delete_databases(cluster);
-    }
-
-    pub(crate) fn ambiguous_or_invalid_defaults_are_denied(cluster: &TestCluster) {
-        let fixture = BackupFixture::start(cluster);
-        let get = ["get", "backupdefaults", "every"];
-        let every = cluster.kubectl(&get).json();
-        let other = |change: &dyn Fn(&mut Value)| {
-            let mut spec = every["spec"].clone();
-            change(&mut spec);
-            let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
+pub(crate) fn ambiguous_or_invalid_defaults_are_denied(cluster: &TestCluster) {
+    let fixture = BackupFixture::start(cluster);
+    let get = ["get", "backupdefaults", "every"];
+    let every = cluster.kubectl(&get).json();
+    let other = |change: &dyn Fn(&mut Value)| {
+        let mut spec = every["spec"].clone();
+        change(&mut spec);
+        let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
             "metadata": {"name": "other"}, "spec": spec});
-            let create = cluster.kubectl(&["create", "-f", "-"]);
-            create.input(object.to_string()).run().describe()
-        };
-        let tie = other(&|_| {});
-        assert!(tie.contains("spec.appliesTo") && tie.contains("BackupDefaults every"), "{tie}");
-        let kind = other(&|spec| spec["appliesTo"]["databases"] = json!(["Oracle"]));
-        assert!(kind.contains("spec.appliesTo.databases[0]"), "{kind}");
-        let schedule = other(&|spec| {
-            spec["appliesTo"]["databases"] = json!(["PerconaXtraDBCluster"]);
-            spec["schedules"][0]["schedule"] = json!("@every 6h");
-        });
-        assert!(schedule.contains("spec.schedules[0].schedule"), "{schedule}");
-        drop(fixture);
-    }
+        let create = cluster.kubectl(&["create", "-f", "-"]);
+        create.input(object.to_string()).run().describe()
+    };
+    let tie = other(&|_| {});
+    assert!(tie.contains("spec.appliesTo") && tie.contains("BackupDefaults every"), "{tie}");
+    let kind = other(&|spec| spec["appliesTo"]["databases"] = json!(["Oracle"]));
+    assert!(kind.contains("spec.appliesTo.databases[0]"), "{kind}");
+    let schedule = other(&|spec| {
+        spec["appliesTo"]["databases"] = json!(["PerconaXtraDBCluster"]);
+        spec["schedules"][0]["schedule"] = json!("@every 6h");
+    });
+    assert!(schedule.contains("spec.schedules[0].schedule"), "{schedule}");
+    drop(fixture);
 }

@@ -2,4 +2,6 @@
 
 pub(crate) mod backup_objects;
 pub(crate) mod backups;
-pub(crate) mod long;
+pub(crate) mod backup_lifecycle;
+pub(crate) mod gitops;
+pub(crate) mod storage;

@@ -2,4 +2,6 @@
 
 pub(crate) mod cli_reads;
 pub(crate) mod console;
-pub(crate) mod long;
+pub(crate) mod doctor;
+pub(crate) mod fleet;
+pub(crate) mod version;

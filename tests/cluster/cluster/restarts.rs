@@ -13,7 +13,6 @@ use crate::harness::replicas::ReplicaSettings;
 use crate::harness::webhook::HOST;
 use crate::harness::{TestCluster, until, within};
 use crate::support::guarded::{GuardedCluster, SYNC_TIMEOUT, review_cases};
-use crate::tiers::by_tier;
 
 const SECRET: &str = "firebreak-tls";
 const NAMESPACE_FLAG: &str = "--namespace=firebreak";
@@ -29,8 +28,7 @@ fn settings(server_ca: Option<&TestCa>) -> ReplicaSettings<'_> {
 fn min_reviews() -> usize {
     let configured = env::var("FIREBREAK_REVIEWS").ok();
     let configured = configured.map(|text| text.parse().expect("FIREBREAK_REVIEWS is a number"));
-    let default = by_tier(2_000, 20_000);
-    configured.unwrap_or(default) / 2
+    configured.unwrap_or(20_000) / 2
 }
 
 /// Upper bound on a replica's memory use for a small cluster, in KiB.
@@ -161,12 +159,4 @@ pub(crate) fn no_review_is_lost_during_ca_rotation(cluster: &TestCluster) {
     assert_eq!(ca_bundle(cluster), trusted);
     guarded.wait_synced();
     cluster.finish_load(load, min_reviews()).assert_correct();
-}
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::{
-        no_review_is_lost_during_ca_rotation,
-        no_review_is_lost_while_replicas_and_certs_are_replaced,
-    };
 }

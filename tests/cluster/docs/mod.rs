@@ -1,3 +1,4 @@
 //! The commands of the guides.
 
-pub(crate) mod long;
+pub(crate) mod quick_start;
+pub(crate) mod set_up;

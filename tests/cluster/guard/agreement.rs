@@ -123,8 +123,3 @@ fn is_reported(reason: &str, message: &str, denial: &str) -> bool {
 fn text(value: &Value) -> String {
     value.as_str().unwrap_or_default().to_owned()
 }
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::api_server_and_cli_agree_on_every_example;
-}

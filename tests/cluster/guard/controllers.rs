@@ -302,146 +302,140 @@ fn default_deny_is_admitted_once_cilium_has_a_policy(cluster: &TestCluster) {
     until("the NetworkPolicy is admitted", create);
 }
 
-pub(crate) mod long {
-    use super::*;
-
-    pub(crate) fn experiment_is_not_counted_against_itself_under_each_chart(cluster: &TestCluster) {
-        let fixture = Fixture::start(cluster, 1);
-        for chart in ["litmus-core", "litmus-agent"] {
-            let controller = Account::of_chart(cluster, chart);
-            let mut replay = Replay::new(cluster, &controller);
-            for scenario in ["20-litmus-experiment", "21-litmus-engine", "22-litmus-stop"] {
-                replay.scenario(scenario);
-            }
-            assert!(replay.admitted > 0, "{chart}");
-            fixture.clear(DB);
+pub(crate) fn experiment_is_not_counted_against_itself_under_each_chart(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
+    for chart in ["litmus-core", "litmus-agent"] {
+        let controller = Account::of_chart(cluster, chart);
+        let mut replay = Replay::new(cluster, &controller);
+        for scenario in ["20-litmus-experiment", "21-litmus-engine", "22-litmus-stop"] {
+            replay.scenario(scenario);
         }
-        argo_updates_its_workflow(cluster);
+        assert!(replay.admitted > 0, "{chart}");
         fixture.clear(DB);
-        chaosblade_updates_its_status(cluster);
-        fixture.assert_nothing_reported();
     }
+    argo_updates_its_workflow(cluster);
+    fixture.clear(DB);
+    chaosblade_updates_its_status(cluster);
+    fixture.assert_nothing_reported();
+}
 
-    pub(crate) fn operators_delete_their_pods_and_imitators_do_not(cluster: &TestCluster) {
-        let _fixture = Fixture::start(cluster, 1);
-        let imitators = [
-            Account::new(
-                cluster,
-                "tenant/percona-xtradb-cluster-operator",
-                &[[DB, "pods", "delete"], ["tenant", "*.*", "*"]],
-            ),
-            Account::new(cluster, "tenant/chaos-controller-manager", &[[DB, "*.*", "*"]]),
-        ];
-        cluster.apply_all(PRIMARIES.map(|(chart, labels)| pod(chart, labels)));
-        for (chart, _) in PRIMARIES {
-            for imitator in &imitators {
-                until(&format!("{} may not delete {chart}", imitator.user), || {
-                    denied_for("denied the request", delete_pod(imitator, chart))
-                });
-            }
-            let operator = Account::of_chart(cluster, chart);
-            delete_pod(&operator, chart).unwrap_or_else(|error| panic!("{chart}: {error}"));
-        }
-        // An operator is trusted with its own databases only.
-        let zalando = Account::of_chart(cluster, "zalando");
-        denied_for("denied the request", delete_pod(&zalando, "mariadb")).unwrap();
-        for chart in ["chaos-mesh", "chaos-mesh-namespaced", "chaosblade"] {
-            let tool = Account::of_chart(cluster, chart);
-            delete_pod(&tool, "zalando").unwrap_or_else(|error| panic!("{chart}: {error}"));
-        }
-    }
-
-    pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(cluster: &TestCluster) {
-        let fixture = Fixture::start(cluster, 1);
-        // The second account has the same full name as in a default installation.
-        for namespace in ["tenant", "chaos-mesh"] {
-            cluster.create_stateful_set(namespace, "pg", 1);
-            let account = format!("{namespace}/chaos-controller-manager");
-            let binding =
-                format!("everything-system:serviceaccount:{namespace}:chaos-controller-manager");
-            cluster
-                .kubectl(&["delete", "clusterrolebinding", &binding, "--ignore-not-found"])
-                .succeeds();
-            let tenant = Account::new(cluster, &account, &[[namespace, "*.*", "*"]]);
-            let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{namespace}/podchaos");
-            until("the tenant's own experiment is admitted", || {
-                tenant.request("POST", &path, Some(&pod_kill(namespace, "own")))
+pub(crate) fn operators_delete_their_pods_and_imitators_do_not(cluster: &TestCluster) {
+    let _fixture = Fixture::start(cluster, 1);
+    let imitators = [
+        Account::new(
+            cluster,
+            "tenant/percona-xtradb-cluster-operator",
+            &[[DB, "pods", "delete"], ["tenant", "*.*", "*"]],
+        ),
+        Account::new(cluster, "tenant/chaos-controller-manager", &[[DB, "*.*", "*"]]),
+    ];
+    cluster.apply_all(PRIMARIES.map(|(chart, labels)| pod(chart, labels)));
+    for (chart, _) in PRIMARIES {
+        for imitator in &imitators {
+            until(&format!("{} may not delete {chart}", imitator.user), || {
+                denied_for("denied the request", delete_pod(imitator, chart))
             });
-            // Retrying does not help: a pending record outside the selector is never admitted.
-            let forged = records(&["db/pg-0", "db/pg-1", "db/pg-2"], "Not Injected");
-            for _ in 0..5 {
-                let response = tenant.request("PATCH", &format!("{path}/own"), Some(&forged));
-                denied_for("ForgedStatus", response).unwrap();
-            }
-            fixture.clear(namespace);
-            let set = format!("/apis/apps/v1/namespaces/{namespace}/statefulsets/pg");
-            cluster.request("DELETE", &set, None).unwrap();
         }
+        let operator = Account::of_chart(cluster, chart);
+        delete_pod(&operator, chart).unwrap_or_else(|error| panic!("{chart}: {error}"));
     }
+    // An operator is trusted with its own databases only.
+    let zalando = Account::of_chart(cluster, "zalando");
+    denied_for("denied the request", delete_pod(&zalando, "mariadb")).unwrap();
+    for chart in ["chaos-mesh", "chaos-mesh-namespaced", "chaosblade"] {
+        let tool = Account::of_chart(cluster, chart);
+        delete_pod(&tool, "zalando").unwrap_or_else(|error| panic!("{chart}: {error}"));
+    }
+}
 
-    pub(crate) fn repeated_denials_end_and_are_reported(cluster: &TestCluster) {
-        let fixture = Fixture::start(cluster, 1);
-        // This controller deletes pods with other credentials, so its own permissions do not identify
-        // it.
-        let controller = Account::new(cluster, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
-        cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
-        let save = || {
-            let saved = records(&["db/pg-1"], "Injected");
-            controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved))
-        };
-        for _ in 0..2 {
-            denied_for("accounts.tools", save()).unwrap();
+pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
+    // The second account has the same full name as in a default installation.
+    for namespace in ["tenant", "chaos-mesh"] {
+        cluster.create_stateful_set(namespace, "pg", 1);
+        let account = format!("{namespace}/chaos-controller-manager");
+        let binding =
+            format!("everything-system:serviceaccount:{namespace}:chaos-controller-manager");
+        cluster
+            .kubectl(&["delete", "clusterrolebinding", &binding, "--ignore-not-found"])
+            .succeeds();
+        let tenant = Account::new(cluster, &account, &[[namespace, "*.*", "*"]]);
+        let path = format!("/apis/chaos-mesh.org/v1alpha1/namespaces/{namespace}/podchaos");
+        until("the tenant's own experiment is admitted", || {
+            tenant.request("POST", &path, Some(&pod_kill(namespace, "own")))
+        });
+        // Retrying does not help: a pending record outside the selector is never admitted.
+        let forged = records(&["db/pg-0", "db/pg-1", "db/pg-2"], "Not Injected");
+        for _ in 0..5 {
+            let response = tenant.request("PATCH", &format!("{path}/own"), Some(&forged));
+            denied_for("ForgedStatus", response).unwrap();
         }
-        save().unwrap();
-        fixture.wait_for_report(&controller, "RepeatedDenials");
+        fixture.clear(namespace);
+        let set = format!("/apis/apps/v1/namespaces/{namespace}/statefulsets/pg");
+        cluster.request("DELETE", &set, None).unwrap();
     }
+}
 
-    pub(crate) fn failed_authorization_check_starts_no_loop(cluster: &TestCluster) {
-        let fixture = Fixture::start(cluster, 1);
-        let path = "/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak-webhooks";
-        let rules = cluster.get(path)["rules"].take();
-        let others = rules.as_array().unwrap().iter();
-        let others = others.filter(|it| it["resources"] != json!(["subjectaccessreviews"]));
-        let without = json!({"rules": others.collect::<Vec<_>>()});
-        cluster.request("PATCH", path, Some(&without)).unwrap();
-        let controller = Account::new(cluster, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
-        cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
+pub(crate) fn repeated_denials_end_and_are_reported(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
+    // This controller deletes pods with other credentials, so its own permissions do not identify
+    // it.
+    let controller = Account::new(cluster, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
+    cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
+    let save = || {
         let saved = records(&["db/pg-1"], "Injected");
-        let response = controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved));
-        cluster.request("PATCH", path, Some(&json!({"rules": rules}))).unwrap();
-        response.unwrap();
-        fixture.wait_for_report(&controller, "AuthorizationFailed");
+        controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved))
+    };
+    for _ in 0..2 {
+        denied_for("accounts.tools", save()).unwrap();
     }
+    save().unwrap();
+    fixture.wait_for_report(&controller, "RepeatedDenials");
+}
 
-    pub(crate) fn only_declared_chaos_waits_while_firebreak_is_down(cluster: &TestCluster) {
-        let mut guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
-        guarded.wait_synced();
-        guarded.guards.all.clear();
-        let container = json!({"name": "main", "image": "busybox", "command": ["echo", "hello"]});
-        let workflow = json!({"entrypoint": "hello", "templates": [{"name": "hello", "container": container}]});
-        let job =
-            json!({"template": {"spec": {"restartPolicy": "Never", "containers": [container]}}});
-        for (version, kind, spec) in [
-            ("argoproj.io/v1alpha1", "Workflow", workflow.clone()),
-            ("argoproj.io/v1alpha1", "WorkflowTemplate", workflow.clone()),
-            (
-                "argoproj.io/v1alpha1",
-                "CronWorkflow",
-                json!({"schedules": ["0 3 * * *"], "workflowSpec": workflow}),
-            ),
-            ("batch/v1", "Job", job),
-        ] {
-            for (value, waits) in
-                [(json!(null), false), (json!("none"), false), (json!("drill"), true)]
-            {
-                let labels = if value.is_null() { json!({}) } else { json!({"chaos-type": value}) };
-                let output = guarded
-                    .dry_run(&json!({"apiVersion": version, "kind": kind, "spec": spec,
+pub(crate) fn failed_authorization_check_starts_no_loop(cluster: &TestCluster) {
+    let fixture = Fixture::start(cluster, 1);
+    let path = "/apis/rbac.authorization.k8s.io/v1/clusterroles/firebreak-webhooks";
+    let rules = cluster.get(path)["rules"].take();
+    let others = rules.as_array().unwrap().iter();
+    let others = others.filter(|it| it["resources"] != json!(["subjectaccessreviews"]));
+    let without = json!({"rules": others.collect::<Vec<_>>()});
+    cluster.request("PATCH", path, Some(&without)).unwrap();
+    let controller = Account::new(cluster, "tools/split", &[[DB, "*.chaos-mesh.org", "*"]]);
+    cluster.create(&pod_kill(DB, "kill"), "podchaos").unwrap();
+    let saved = records(&["db/pg-1"], "Injected");
+    let response = controller.request("PATCH", &format!("{POD_CHAOS}/kill"), Some(&saved));
+    cluster.request("PATCH", path, Some(&json!({"rules": rules}))).unwrap();
+    response.unwrap();
+    fixture.wait_for_report(&controller, "AuthorizationFailed");
+}
+
+pub(crate) fn only_declared_chaos_waits_while_firebreak_is_down(cluster: &TestCluster) {
+    let mut guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    guarded.wait_synced();
+    guarded.guards.all.clear();
+    let container = json!({"name": "main", "image": "busybox", "command": ["echo", "hello"]});
+    let workflow =
+        json!({"entrypoint": "hello", "templates": [{"name": "hello", "container": container}]});
+    let job = json!({"template": {"spec": {"restartPolicy": "Never", "containers": [container]}}});
+    for (version, kind, spec) in [
+        ("argoproj.io/v1alpha1", "Workflow", workflow.clone()),
+        ("argoproj.io/v1alpha1", "WorkflowTemplate", workflow.clone()),
+        (
+            "argoproj.io/v1alpha1",
+            "CronWorkflow",
+            json!({"schedules": ["0 3 * * *"], "workflowSpec": workflow}),
+        ),
+        ("batch/v1", "Job", job),
+    ] {
+        for (value, waits) in [(json!(null), false), (json!("none"), false), (json!("drill"), true)]
+        {
+            let labels = if value.is_null() { json!({}) } else { json!({"chaos-type": value}) };
+            let output = guarded
+                .dry_run(&json!({"apiVersion": version, "kind": kind, "spec": spec,
                 "metadata": {"name": "hello", "namespace": "default", "labels": labels}}));
-                let actual =
-                    (output.code == Some(0), output.stderr.contains("failed calling webhook"));
-                assert_eq!(actual, (!waits, waits), "{kind} {labels}: {}", output.describe());
-            }
+            let actual = (output.code == Some(0), output.stderr.contains("failed calling webhook"));
+            assert_eq!(actual, (!waits, waits), "{kind} {labels}: {}", output.describe());
         }
     }
 }

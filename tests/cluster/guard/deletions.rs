@@ -519,11 +519,3 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
     }
     println!("with the guard, it takes {:.2} times as long", totals[1].div_duration_f64(totals[0]));
 }
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::{
-        claim_stays_guarded_after_its_workload_is_gone,
-        every_request_gets_its_verdict_and_every_admitted_deletion_finishes,
-    };
-}

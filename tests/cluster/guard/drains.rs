@@ -178,61 +178,56 @@ spec:
   until: UNTIL
 ";
 
-pub(crate) mod long {
-    use super::*;
-
-    pub(crate) fn exemption_of_a_run_covers_its_deletions_and_no_others(cluster: &TestCluster) {
-        let runs = RunFixture::start(cluster, 1, None);
-        let port = runs.guarded.guards.balancer.port();
-        // With its default settings, a replica gives its CA only to the main configuration.
-        let bundle = "--output=jsonpath={.webhooks[0].clientConfig.caBundle}";
-        let bundle = cluster
-            .kubectl(&["get", "validatingwebhookconfiguration", "firebreak", bundle])
-            .succeeds();
-        let ca = String::from_utf8(BASE64_STANDARD.decode(bundle.trim()).unwrap()).unwrap();
-        let registered = cluster.register(
-            with_max_timeouts("../overlays/components/guard-pods/pods.yaml"),
-            port,
-            Some(&ca),
-        );
-        let operator = &OPERATORS[0];
-        let database = operator.start(cluster, "orders");
-        let now = jiff::Timestamp::now();
-        let hour = jiff::SignedDuration::from_hours(1);
-        let objects = EXEMPTED_LIMIT
-            .replace("FROM", &format!("{:.0}", now - hour))
-            .replace("UNTIL", &format!("{:.0}", now + hour));
-        cluster.apply(objects);
-        let namespace = format!("--namespace={GUARDED_NAMESPACE}");
-        until("firebreak's account is denied a deletion outside a run", || {
-            let pods = cluster.ready_pods(GUARDED_NAMESPACE, &operator.selector("orders"));
-            if pods.len() < 3 {
-                return Err(format!("{pods:?}"));
-            }
-            let deletion = ["delete", "pod", &pods[0].0, &namespace, "--wait=false"];
-            let output = cluster.kubectl(&deletion).impersonate(ACCOUNT).run().describe();
-            if output.contains("MinHealthyBreached") { Ok(()) } else { Err(output) }
-        });
-
-        let spec = json!({"database": {"kind": operator.kind, "name": "orders"}, "targets": "Replicas",
-        "safety": {}, "native": {"podDelete": {"count": 1}}});
-        for (name, outcome, reason) in
-            [("other", "Skipped", "Denied"), ("exempted", "Passed", "Recovered")]
-        {
-            runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
-            runs.create_run(GUARDED_NAMESPACE, name, name);
-            runs.assert_outcome(name, outcome, reason);
+pub(crate) fn exemption_of_a_run_covers_its_deletions_and_no_others(cluster: &TestCluster) {
+    let runs = RunFixture::start(cluster, 1, None);
+    let port = runs.guarded.guards.balancer.port();
+    // With its default settings, a replica gives its CA only to the main configuration.
+    let bundle = "--output=jsonpath={.webhooks[0].clientConfig.caBundle}";
+    let bundle =
+        cluster.kubectl(&["get", "validatingwebhookconfiguration", "firebreak", bundle]).succeeds();
+    let ca = String::from_utf8(BASE64_STANDARD.decode(bundle.trim()).unwrap()).unwrap();
+    let registered = cluster.register(
+        with_max_timeouts("../overlays/components/guard-pods/pods.yaml"),
+        port,
+        Some(&ca),
+    );
+    let operator = &OPERATORS[0];
+    let database = operator.start(cluster, "orders");
+    let now = jiff::Timestamp::now();
+    let hour = jiff::SignedDuration::from_hours(1);
+    let objects = EXEMPTED_LIMIT
+        .replace("FROM", &format!("{:.0}", now - hour))
+        .replace("UNTIL", &format!("{:.0}", now + hour));
+    cluster.apply(objects);
+    let namespace = format!("--namespace={GUARDED_NAMESPACE}");
+    until("firebreak's account is denied a deletion outside a run", || {
+        let pods = cluster.ready_pods(GUARDED_NAMESPACE, &operator.selector("orders"));
+        if pods.len() < 3 {
+            return Err(format!("{pods:?}"));
         }
-        until("only the denied run is among the denials", || {
-            let report =
-                cli_json(cluster, &["denials", "--policy=strict", "--reason=MinHealthyBreached"]);
-            let denials = report["denials"].as_array().into_iter().flatten();
-            let of_runs = denials.filter(|denial| denial["kind"] == "SanctionedExperiment");
-            let names: Vec<_> = of_runs.map(|denial| &denial["name"]).collect();
-            ensure(names == ["other"], &report)
-        });
-        drop(registered);
-        drop(database);
-        cluster.kubectl(&["delete", "exemption,blastradiuspolicy", "strict"]).succeeds();
+        let deletion = ["delete", "pod", &pods[0].0, &namespace, "--wait=false"];
+        let output = cluster.kubectl(&deletion).impersonate(ACCOUNT).run().describe();
+        if output.contains("MinHealthyBreached") { Ok(()) } else { Err(output) }
+    });
+
+    let spec = json!({"database": {"kind": operator.kind, "name": "orders"}, "targets": "Replicas",
+        "safety": {}, "native": {"podDelete": {"count": 1}}});
+    for (name, outcome, reason) in
+        [("other", "Skipped", "Denied"), ("exempted", "Passed", "Recovered")]
+    {
+        runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
+        runs.create_run(GUARDED_NAMESPACE, name, name);
+        runs.assert_outcome(name, outcome, reason);
     }
+    until("only the denied run is among the denials", || {
+        let report =
+            cli_json(cluster, &["denials", "--policy=strict", "--reason=MinHealthyBreached"]);
+        let denials = report["denials"].as_array().into_iter().flatten();
+        let of_runs = denials.filter(|denial| denial["kind"] == "SanctionedExperiment");
+        let names: Vec<_> = of_runs.map(|denial| &denial["name"]).collect();
+        ensure(names == ["other"], &report)
+    });
+    drop(registered);
+    drop(database);
+    cluster.kubectl(&["delete", "exemption,blastradiuspolicy", "strict"]).succeeds();
 }

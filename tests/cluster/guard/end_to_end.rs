@@ -76,23 +76,19 @@ pub(crate) fn retry_is_admitted_after_guard_is_killed_before_responding(cluster:
     assert!(denied.contains("MinHealthyBreached"), "{denied}");
 }
 
-pub(crate) mod long {
-    use super::*;
-
-    pub(crate) fn admitted_chaos_is_reserved_observed_and_released(cluster: &TestCluster) {
-        let guarded = start(cluster);
-        guarded.wait_synced();
-        guarded.create("first", 1).unwrap();
-        let denied = guarded.create("second", 1).unwrap_err();
-        assert!(denied.contains("MinHealthyBreached"), "{denied}");
-        guarded.wait_confirmed();
-        until("the policy status counts the protected workload", || {
-            let policy = cluster.kubectl(&["get", "blastradiuspolicy", "guarded"]).json();
-            let status = &policy["status"];
-            let ready = status.pointer("/conditions/0/status") == Some(&Value::from("True"));
-            if ready && status["workloads"] == json!(1) { Ok(()) } else { Err(status.to_string()) }
-        });
-        guarded.delete_chaos();
-        guarded.wait_synced();
-    }
+pub(crate) fn admitted_chaos_is_reserved_observed_and_released(cluster: &TestCluster) {
+    let guarded = start(cluster);
+    guarded.wait_synced();
+    guarded.create("first", 1).unwrap();
+    let denied = guarded.create("second", 1).unwrap_err();
+    assert!(denied.contains("MinHealthyBreached"), "{denied}");
+    guarded.wait_confirmed();
+    until("the policy status counts the protected workload", || {
+        let policy = cluster.kubectl(&["get", "blastradiuspolicy", "guarded"]).json();
+        let status = &policy["status"];
+        let ready = status.pointer("/conditions/0/status") == Some(&Value::from("True"));
+        if ready && status["workloads"] == json!(1) { Ok(()) } else { Err(status.to_string()) }
+    });
+    guarded.delete_chaos();
+    guarded.wait_synced();
 }

@@ -326,8 +326,3 @@ fn fill_node(cluster: &TestCluster, node: &str, is_first: bool) {
         cluster.wait_pods_ready(&namespace, name, replicas);
     }
 }
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::concurrent_removals_never_add_up_to_a_breach;
-}

@@ -9,7 +9,7 @@ pub(crate) mod edition;
 pub(crate) mod end_to_end;
 pub(crate) mod kept_volumes;
 pub(crate) mod kill_loop;
-pub(crate) mod long;
+pub(crate) mod peers;
 pub(crate) mod maintenance;
 pub(crate) mod overrides;
 pub(crate) mod own_removal;

@@ -403,41 +403,35 @@ pub(crate) fn object_denied_by_another_webhook_is_reserved_until_expiry(cluster:
     harness::until("the objects and ledgers are deleted", || replicas.clean_up());
 }
 
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::concurrent_creations_are_admitted_exactly_up_to_the_limit;
-    use super::*;
-
-    pub(crate) fn dry_runs_reserve_nothing_and_generated_names_are_reserved(cluster: &TestCluster) {
-        let replicas = Replicas::start(cluster, |store| store);
-        replicas.create_one("first", false).unwrap();
-        let before = replicas.holders();
-        for index in 0..20 {
-            replicas.create_one(&format!("dry-{index}"), true).unwrap();
-        }
-        assert_eq!(replicas.holders(), before);
-        let (admitted, denied) = replicas.create_all(&vec![None; 20], 0);
-        assert_eq!(admitted, LIMIT - 1, "{denied:#?}");
-        let names: Vec<String> = replicas.holders().into_iter().map(|it| it.0).collect();
-        let generated = names.iter().filter(|it| it.len() > "drawn-".len());
-        assert_eq!(generated.filter(|it| it.starts_with("drawn-")).count(), LIMIT - 1, "{names:?}");
-        assert!(replicas.create_one("dry", true).is_err());
-        harness::until("the objects and ledgers are deleted", || replicas.clean_up());
+pub(crate) fn dry_runs_reserve_nothing_and_generated_names_are_reserved(cluster: &TestCluster) {
+    let replicas = Replicas::start(cluster, |store| store);
+    replicas.create_one("first", false).unwrap();
+    let before = replicas.holders();
+    for index in 0..20 {
+        replicas.create_one(&format!("dry-{index}"), true).unwrap();
     }
+    assert_eq!(replicas.holders(), before);
+    let (admitted, denied) = replicas.create_all(&vec![None; 20], 0);
+    assert_eq!(admitted, LIMIT - 1, "{denied:#?}");
+    let names: Vec<String> = replicas.holders().into_iter().map(|it| it.0).collect();
+    let generated = names.iter().filter(|it| it.len() > "drawn-".len());
+    assert_eq!(generated.filter(|it| it.starts_with("drawn-")).count(), LIMIT - 1, "{names:?}");
+    assert!(replicas.create_one("dry", true).is_err());
+    harness::until("the objects and ledgers are deleted", || replicas.clean_up());
+}
 
-    pub(crate) fn orphaned_reservation_does_not_block_its_own_retry(cluster: &TestCluster) {
-        let names: Vec<Option<String>> = (0..LIMIT).map(|it| Some(format!("lost-{it}"))).collect();
-        {
-            let hanging = Replicas::start(cluster, |store| Arc::new(HangingStore(store)));
-            let (admitted, _) = hanging.create_all(&names, 0);
-            assert_eq!(admitted, 0);
-            assert!(!hanging.holders().is_empty());
-        }
-        let replicas = Replicas::start(cluster, |store| store);
-        let orphans = replicas.holders().len();
-        let (admitted, denied) = replicas.create_all(&names, MAX_RETRIES);
-        assert_eq!(admitted, LIMIT, "with {orphans} orphaned reservations: {denied:#?}");
-        assert!(replicas.create_one("another", false).is_err());
-        harness::until("the objects and ledgers are deleted", || replicas.clean_up());
+pub(crate) fn orphaned_reservation_does_not_block_its_own_retry(cluster: &TestCluster) {
+    let names: Vec<Option<String>> = (0..LIMIT).map(|it| Some(format!("lost-{it}"))).collect();
+    {
+        let hanging = Replicas::start(cluster, |store| Arc::new(HangingStore(store)));
+        let (admitted, _) = hanging.create_all(&names, 0);
+        assert_eq!(admitted, 0);
+        assert!(!hanging.holders().is_empty());
     }
+    let replicas = Replicas::start(cluster, |store| store);
+    let orphans = replicas.holders().len();
+    let (admitted, denied) = replicas.create_all(&names, MAX_RETRIES);
+    assert_eq!(admitted, LIMIT, "with {orphans} orphaned reservations: {denied:#?}");
+    assert!(replicas.create_one("another", false).is_err());
+    harness::until("the objects and ledgers are deleted", || replicas.clean_up());
 }

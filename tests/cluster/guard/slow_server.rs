@@ -31,94 +31,85 @@ fn calls_that_failed_open(cluster: &TestCluster) -> Vec<String> {
     counts.filter(|line| line.contains(".pod.firebreak.dev")).map(str::to_owned).collect()
 }
 
-/// These use the shipped timeout of one second, so they need the machine for themselves.
-pub(crate) mod long {
-    use super::*;
+pub(crate) fn quorum_holds_while_the_api_server_is_slow(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
+        let proxy = proxy_of(cluster);
+        let fixture = Fixture::behind_proxy(cluster, 2, webhook_configurations, Some(proxy.port()));
+        cluster.apply(POLICY);
+        add_guarded_etcd(&fixture, NAMESPACE);
+        let witness = Witness::start(cluster, NAMESPACE, "Pod");
+        let failed_open = calls_that_failed_open(cluster);
+        for delay in DELAYS {
+            proxy.set_delay(delay);
+            println!("with a delay of {delay:?}:");
+            race(cluster, &witness);
+        }
+        assert_eq!(calls_that_failed_open(cluster), failed_open);
+        check_drain(cluster, &proxy);
+        witness.assert_quorum_through(3);
+    });
+}
 
-    pub(crate) fn quorum_holds_while_the_api_server_is_slow(cluster: &TestCluster) {
-        cluster.with_temporary_cluster(|cluster| {
-            let proxy = proxy_of(cluster);
-            let fixture =
-                Fixture::behind_proxy(cluster, 2, webhook_configurations, Some(proxy.port()));
-            cluster.apply(POLICY);
-            add_guarded_etcd(&fixture, NAMESPACE);
-            let witness = Witness::start(cluster, NAMESPACE, "Pod");
-            let failed_open = calls_that_failed_open(cluster);
-            for delay in DELAYS {
-                proxy.set_delay(delay);
-                println!("with a delay of {delay:?}:");
-                race(cluster, &witness);
-            }
-            assert_eq!(calls_that_failed_open(cluster), failed_open);
-            check_drain(cluster, &proxy);
-            witness.assert_quorum_through(3);
-        });
-    }
+pub(crate) fn on_call_can_work_while_the_api_server_is_slow(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
+        let proxy = proxy_of(cluster);
+        let fixture = Fixture::behind_proxy(cluster, 1, webhook_configurations, Some(proxy.port()));
+        cluster.apply(POLICY);
+        add_guarded_etcd(&fixture, NAMESPACE);
+        let kubeconfig = format!("--kubeconfig={}", on_call_kubeconfig(&fixture, proxy.port()));
+        let run = |command: &str| {
+            let arguments: Vec<&str> = command.split(' ').chain([kubeconfig.as_str()]).collect();
+            let (code, out, err) = firebreak(&arguments);
+            println!("$ firebreak {command}\n{out}{err}");
+            (code, out + &err)
+        };
+        let commands = [
+            "status",
+            "doctor",
+            "databases",
+            "backups",
+            "backups --volumes",
+            "risks",
+            "denials",
+            "undelete votes/other",
+        ];
+        let prompt = commands.map(|command| run(command).0);
 
-    pub(crate) fn on_call_can_work_while_the_api_server_is_slow(cluster: &TestCluster) {
-        cluster.with_temporary_cluster(|cluster| {
-            let proxy = proxy_of(cluster);
-            let fixture =
-                Fixture::behind_proxy(cluster, 1, webhook_configurations, Some(proxy.port()));
-            cluster.apply(POLICY);
-            add_guarded_etcd(&fixture, NAMESPACE);
-            let kubeconfig = format!("--kubeconfig={}", on_call_kubeconfig(&fixture, proxy.port()));
-            let run = |command: &str| {
-                let arguments: Vec<&str> =
-                    command.split(' ').chain([kubeconfig.as_str()]).collect();
-                let (code, out, err) = firebreak(&arguments);
-                println!("$ firebreak {command}\n{out}{err}");
-                (code, out + &err)
-            };
-            let commands = [
-                "status",
-                "doctor",
-                "databases",
-                "backups",
-                "backups --volumes",
-                "risks",
-                "denials",
-                "undelete votes/other",
-            ];
-            let prompt = commands.map(|command| run(command).0);
-
-            // The server's own requests end after four seconds.
-            proxy.set_delay(Duration::from_secs(5));
-            let slow_since = Instant::now();
-            let check = |command: &str, expected: Option<i32>| {
-                let (code, output) = run(command);
-                assert!(
-                    output.contains("the API server is slow")
-                        && !output.contains("timed out after"),
-                    "{command}"
-                );
-                assert_eq!(code, expected, "{command}");
-            };
-            thread::scope(|scope| {
-                for (command, expected) in commands.into_iter().zip(prompt) {
-                    scope.spawn(move || check(command, expected));
-                }
-            });
-            let (code, output) = run("databases --request-timeout=1s");
-            assert!(code == Some(2) && output.contains("raise --request-timeout"));
-
-            // By then, every watch has had to be refreshed through the proxy.
-            thread::sleep(Duration::from_mins(4).saturating_sub(slow_since.elapsed()));
-            let denial = Removal::Deletion.send(cluster, NAMESPACE, &[0]).concat();
-            let advice = denial
-                .lines()
-                .find_map(|line| line.trim().strip_prefix("firebreak exempt"))
-                .unwrap_or_else(|| panic!("no denial with an override: {denial:?}"));
-            assert_eq!(run(&format!("exempt{}", advice.replace("TEXT", "incident"))).0, Some(0));
-            until("the override admits it", || {
-                let errors = Removal::Deletion.send(cluster, NAMESPACE, &[0]);
-                ensure(errors.is_empty(), errors.concat())
-            });
-            for command in ["stop --all --reason=incident", "resume"] {
-                assert_eq!(run(command).0, Some(0), "{command}");
+        // The server's own requests end after four seconds.
+        proxy.set_delay(Duration::from_secs(5));
+        let slow_since = Instant::now();
+        let check = |command: &str, expected: Option<i32>| {
+            let (code, output) = run(command);
+            assert!(
+                output.contains("the API server is slow") && !output.contains("timed out after"),
+                "{command}"
+            );
+            assert_eq!(code, expected, "{command}");
+        };
+        thread::scope(|scope| {
+            for (command, expected) in commands.into_iter().zip(prompt) {
+                scope.spawn(move || check(command, expected));
             }
         });
-    }
+        let (code, output) = run("databases --request-timeout=1s");
+        assert!(code == Some(2) && output.contains("raise --request-timeout"));
+
+        // By then, every watch has had to be refreshed through the proxy.
+        thread::sleep(Duration::from_mins(4).saturating_sub(slow_since.elapsed()));
+        let denial = Removal::Deletion.send(cluster, NAMESPACE, &[0]).concat();
+        let advice = denial
+            .lines()
+            .find_map(|line| line.trim().strip_prefix("firebreak exempt"))
+            .unwrap_or_else(|| panic!("no denial with an override: {denial:?}"));
+        assert_eq!(run(&format!("exempt{}", advice.replace("TEXT", "incident"))).0, Some(0));
+        until("the override admits it", || {
+            let errors = Removal::Deletion.send(cluster, NAMESPACE, &[0]);
+            ensure(errors.is_empty(), errors.concat())
+        });
+        for command in ["stop --all --reason=incident", "resume"] {
+            assert_eq!(run(command).0, Some(0), "{command}");
+        }
+    });
 }
 
 /// Deletes all members at once, and then evicts them, each in many rounds.

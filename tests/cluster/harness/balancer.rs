@@ -105,11 +105,6 @@ impl Balancer {
     pub(crate) fn set_delay(&self, delay: Duration) {
         *lock(&self.shared.delay) = delay;
     }
-
-    /// Returns the number of connections accepted so far.
-    pub(crate) fn accepted(&self) -> usize {
-        self.shared.accepted.load(Ordering::SeqCst)
-    }
 }
 
 impl Drop for Balancer {

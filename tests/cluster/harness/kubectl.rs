@@ -52,12 +52,6 @@ impl Kubectl {
         self
     }
 
-    /// Impersonates a group. Set the user with `impersonate`.
-    pub(crate) fn impersonate_group(mut self, group: &str) -> Self {
-        self.command.args(["--as-group", group]);
-        self
-    }
-
     /// Sets the standard input.
     pub(crate) fn input(mut self, text: impl Into<String>) -> Self {
         self.input = text.into();

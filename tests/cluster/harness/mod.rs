@@ -22,7 +22,7 @@ pub(crate) mod replicas;
 mod until;
 pub(crate) mod webhook;
 mod world;
-pub(crate) mod long;
+pub(crate) mod self_tests;
 
 use std::fs;
 use std::future::Future;

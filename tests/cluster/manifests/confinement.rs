@@ -168,10 +168,3 @@ pub(crate) fn sync_cannot_undo_a_stop_while_firebreak_is_down(cluster: &TestClus
         }
     });
 }
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::{
-        stolen_token_cannot_write, sync_cannot_undo_a_stop_while_firebreak_is_down,
-    };
-}

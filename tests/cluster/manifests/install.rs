@@ -258,193 +258,186 @@ fn check_optional_values(cluster: &TestCluster, chart: &str) {
     assert!(config.to_string().contains(&setting), "{config}");
 }
 
-pub(crate) mod long {
-    use super::*;
+pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestCluster) {
+    cluster.ensure_nodes();
+    let file = path(INSTALL);
+    let before = firebreak_objects(cluster);
+    cluster.kubectl(&["apply", "-f", &file]).succeeds();
+    let again = cluster.kubectl(&["apply", "-f", &file]).succeeds();
+    // kubectl replaces a PodDisruptionBudget's selector atomically, so it always reports
+    // "configured".
+    let budget = "poddisruptionbudget.policy/firebreak configured";
+    let changed: Vec<&str> =
+        again.lines().filter(|it| !it.ends_with(" unchanged") && *it != budget).collect();
+    assert!(changed.is_empty(), "{changed:?}");
+    until("the ClusterRole is aggregated and the pods are created", || {
+        let role = cluster.kubectl(&["get", "clusterrole", "firebreak"]).json();
+        let pods = cluster.kubectl(&["get", "pods", "--namespace=firebreak"]).json();
+        let aggregated = role["rules"].as_array().is_some_and(|rules| rules.len() > 10);
+        let created = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
+        if aggregated && created { Ok(()) } else { Err(format!("{role}\n{pods}")) }
+    });
+    remove(cluster);
+    let after = firebreak_objects(cluster);
+    let leftovers: Vec<&String> = after.difference(&before).collect();
+    assert!(leftovers.is_empty(), "{leftovers:?}");
+    let error = cluster.kubectl(&["get", "namespace", "firebreak"]).fails();
+    assert!(error.contains("NotFound"), "{error}");
+}
 
-    pub(crate) fn single_manifest_installs_and_uninstalls_everything(cluster: &TestCluster) {
-        cluster.ensure_nodes();
-        let file = path(INSTALL);
-        let before = firebreak_objects(cluster);
-        cluster.kubectl(&["apply", "-f", &file]).succeeds();
-        let again = cluster.kubectl(&["apply", "-f", &file]).succeeds();
-        // kubectl replaces a PodDisruptionBudget's selector atomically, so it always reports
-        // "configured".
-        let budget = "poddisruptionbudget.policy/firebreak configured";
-        let changed: Vec<&str> =
-            again.lines().filter(|it| !it.ends_with(" unchanged") && *it != budget).collect();
-        assert!(changed.is_empty(), "{changed:?}");
-        until("the ClusterRole is aggregated and the pods are created", || {
-            let role = cluster.kubectl(&["get", "clusterrole", "firebreak"]).json();
-            let pods = cluster.kubectl(&["get", "pods", "--namespace=firebreak"]).json();
-            let aggregated = role["rules"].as_array().is_some_and(|rules| rules.len() > 10);
-            let created = pods["items"].as_array().is_some_and(|pods| pods.len() == 2);
-            if aggregated && created { Ok(()) } else { Err(format!("{role}\n{pods}")) }
+pub(crate) fn webhooks_are_deleted_with_their_owner_namespace(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    let namespace = cluster.kubectl(&["get", "namespace", "firebreak"]).json();
+    let set_owner = |namespace: &str, uid: &Value, dry_run: &str| {
+        let owner = serde_json::json!({"apiVersion": "v1", "kind": "Namespace", "name": namespace, "uid": uid});
+        let patch = format!(r#"--patch={{"metadata": {{"ownerReferences": [{owner}]}}}}"#);
+        let command =
+            ["patch", WEBHOOK_CONFIGURATION, "firebreak", "--type=merge", &patch, dry_run];
+        cluster.kubectl(&command).impersonate(ACCOUNT).run()
+    };
+    let uid = &namespace["metadata"]["uid"];
+    for (name, uid, denial) in
+        [("firebreak", &"false".into(), "true UID"), ("default", uid, "its own namespace")]
+    {
+        until("a false owner is denied", || {
+            let output = set_owner(name, uid, "--dry-run=server");
+            if output.stderr.contains(denial) { Ok(()) } else { Err(output.describe()) }
         });
-        remove(cluster);
-        let after = firebreak_objects(cluster);
-        let leftovers: Vec<&String> = after.difference(&before).collect();
-        assert!(leftovers.is_empty(), "{leftovers:?}");
-        let error = cluster.kubectl(&["get", "namespace", "firebreak"]).fails();
-        assert!(error.contains("NotFound"), "{error}");
     }
+    let output = set_owner("firebreak", uid, "--dry-run=none");
+    assert_eq!(output.code, Some(0), "{}", output.describe());
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    cluster.delete_namespace("firebreak");
+    until("the garbage collector deletes the webhook configuration", || {
+        let output = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).run();
+        if output.stderr.contains("NotFound") { Ok(()) } else { Err(output.describe()) }
+    });
+    remove(cluster);
+}
 
-    pub(crate) fn webhooks_are_deleted_with_their_owner_namespace(cluster: &TestCluster) {
-        cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-        let namespace = cluster.kubectl(&["get", "namespace", "firebreak"]).json();
-        let set_owner = |namespace: &str, uid: &Value, dry_run: &str| {
-            let owner = serde_json::json!({"apiVersion": "v1", "kind": "Namespace", "name": namespace, "uid": uid});
-            let patch = format!(r#"--patch={{"metadata": {{"ownerReferences": [{owner}]}}}}"#);
-            let command =
-                ["patch", WEBHOOK_CONFIGURATION, "firebreak", "--type=merge", &patch, dry_run];
-            cluster.kubectl(&command).impersonate(ACCOUNT).run()
-        };
-        let uid = &namespace["metadata"]["uid"];
-        for (name, uid, denial) in
-            [("firebreak", &"false".into(), "true UID"), ("default", uid, "its own namespace")]
-        {
-            until("a false owner is denied", || {
-                let output = set_owner(name, uid, "--dry-run=server");
-                if output.stderr.contains(denial) { Ok(()) } else { Err(output.describe()) }
-            });
-        }
-        let output = set_owner("firebreak", uid, "--dry-run=none");
-        assert_eq!(output.code, Some(0), "{}", output.describe());
-        cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-        cluster.delete_namespace("firebreak");
-        until("the garbage collector deletes the webhook configuration", || {
-            let output = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).run();
-            if output.stderr.contains("NotFound") { Ok(()) } else { Err(output.describe()) }
-        });
-        remove(cluster);
+pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    for overlay in ["overlays/kubernetes-1.28", "overlays/recommended"] {
+        cluster.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)]).succeeds();
     }
+    let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
+    assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
+    let text = render_component(cluster, "cert-manager");
+    let cert_manager_kinds = ["Certificate", "Issuer"];
+    let supported = ManifestReader::default().read_text("overlay", &text).manifests;
+    let supported = supported.iter().map(|it| it.object.value());
+    let supported =
+        supported.filter(|it| !cert_manager_kinds.contains(&it["kind"].as_str().unwrap()));
+    let documents: Vec<String> = supported.map(Value::to_string).collect();
+    let apply = ["apply", "--dry-run=server", "-f", "-"];
+    cluster.kubectl(&apply).input(format!("---\n{}", documents.join("\n---\n"))).succeeds();
+    let expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
+    assert_eq!(objects(&cluster.kubectl(&["kustomize", &path("manifests")]).succeeds()), expected);
+    remove(cluster);
+}
 
-    pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
-        cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-        for overlay in ["overlays/kubernetes-1.28", "overlays/recommended"] {
-            cluster.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)]).succeeds();
-        }
-        let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
-        assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
-        let text = render_component(cluster, "cert-manager");
-        let cert_manager_kinds = ["Certificate", "Issuer"];
-        let supported = ManifestReader::default().read_text("overlay", &text).manifests;
-        let supported = supported.iter().map(|it| it.object.value());
-        let supported =
-            supported.filter(|it| !cert_manager_kinds.contains(&it["kind"].as_str().unwrap()));
-        let documents: Vec<String> = supported.map(Value::to_string).collect();
-        let apply = ["apply", "--dry-run=server", "-f", "-"];
-        cluster.kubectl(&apply).input(format!("---\n{}", documents.join("\n---\n"))).succeeds();
-        let expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
-        assert_eq!(
-            objects(&cluster.kubectl(&["kustomize", &path("manifests")]).succeeds()),
-            expected
+pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
+    cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
+    let own_namespace = "--namespace=firebreak";
+    let other_namespace = "--namespace=default";
+    let everywhere = "--all-namespaces";
+    let granted: [&[&str]; 15] = [
+        &["watch", "pods", everywhere],
+        &["list", "podchaos.chaos-mesh.org", everywhere],
+        &["watch", "blastradiuspolicies.firebreak.dev"],
+        &["create", "leases.coordination.k8s.io", own_namespace],
+        &["update", "leases.coordination.k8s.io/firebreak", own_namespace],
+        &["get", "secrets/firebreak-tls", own_namespace],
+        &["create", "blastledgers.firebreak.dev", own_namespace],
+        &["delete", "blastledgers.firebreak.dev", own_namespace],
+        &["patch", "validatingwebhookconfigurations/firebreak"],
+        &["patch", "mutatingwebhookconfigurations/firebreak"],
+        &["list", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["create", "scheduledbackups.postgresql.cnpg.io", other_namespace],
+        &["list", "nodes"],
+        &["patch", "schedules.chaos-mesh.org", everywhere],
+        &["delete", "networkpolicies.networking.k8s.io", everywhere],
+    ];
+    let forbidden: [&[&str]; 20] = [
+        &["get", "secrets", own_namespace],
+        &["get", "secrets/firebreak-tls", other_namespace],
+        &["list", "secrets", everywhere],
+        &["update", "leases.coordination.k8s.io/other", own_namespace],
+        &["update", "leases.coordination.k8s.io/firebreak", other_namespace],
+        &["create", "blastledgers.firebreak.dev", other_namespace],
+        &["get", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["get", "secrets/other", other_namespace],
+        &["patch", "validatingwebhookconfigurations/other"],
+        &["patch", "mutatingwebhookconfigurations/other"],
+        &["delete", "validatingwebhookconfigurations/firebreak"],
+        &["update", "blastradiuspolicies.firebreak.dev"],
+        &["patch", "clusters.postgresql.cnpg.io", everywhere],
+        &["delete", "backups.postgresql.cnpg.io", everywhere],
+        &["delete", "pods", everywhere],
+        &["create", "podchaos.chaos-mesh.org", everywhere],
+        &["get", "configmaps", everywhere],
+        &["delete", "jobs.batch", everywhere],
+        &["patch", "deployments.apps", everywhere],
+        &["create", "workflows.argoproj.io", everywhere],
+    ];
+    cluster.install_crds();
+    until("the ClusterRole is aggregated", || can_i(cluster, granted[0]));
+    for permission in granted {
+        until("the permission is granted", || can_i(cluster, permission));
+    }
+    for permission in forbidden {
+        assert!(
+            can_i(cluster, permission).is_err(),
+            "unexpected permission: {}",
+            permission.join(" ")
         );
-        remove(cluster);
     }
+    remove(cluster);
+    cluster.install_crds();
+}
 
-    pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
-        cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-        let own_namespace = "--namespace=firebreak";
-        let other_namespace = "--namespace=default";
-        let everywhere = "--all-namespaces";
-        let granted: [&[&str]; 15] = [
-            &["watch", "pods", everywhere],
-            &["list", "podchaos.chaos-mesh.org", everywhere],
-            &["watch", "blastradiuspolicies.firebreak.dev"],
-            &["create", "leases.coordination.k8s.io", own_namespace],
-            &["update", "leases.coordination.k8s.io/firebreak", own_namespace],
-            &["get", "secrets/firebreak-tls", own_namespace],
-            &["create", "blastledgers.firebreak.dev", own_namespace],
-            &["delete", "blastledgers.firebreak.dev", own_namespace],
-            &["patch", "validatingwebhookconfigurations/firebreak"],
-            &["patch", "mutatingwebhookconfigurations/firebreak"],
-            &["list", "secrets/percona-backup-minio-credentials", other_namespace],
-            &["create", "scheduledbackups.postgresql.cnpg.io", other_namespace],
-            &["list", "nodes"],
-            &["patch", "schedules.chaos-mesh.org", everywhere],
-            &["delete", "networkpolicies.networking.k8s.io", everywhere],
-        ];
-        let forbidden: [&[&str]; 20] = [
-            &["get", "secrets", own_namespace],
-            &["get", "secrets/firebreak-tls", other_namespace],
-            &["list", "secrets", everywhere],
-            &["update", "leases.coordination.k8s.io/other", own_namespace],
-            &["update", "leases.coordination.k8s.io/firebreak", other_namespace],
-            &["create", "blastledgers.firebreak.dev", other_namespace],
-            &["get", "secrets/percona-backup-minio-credentials", other_namespace],
-            &["get", "secrets/other", other_namespace],
-            &["patch", "validatingwebhookconfigurations/other"],
-            &["patch", "mutatingwebhookconfigurations/other"],
-            &["delete", "validatingwebhookconfigurations/firebreak"],
-            &["update", "blastradiuspolicies.firebreak.dev"],
-            &["patch", "clusters.postgresql.cnpg.io", everywhere],
-            &["delete", "backups.postgresql.cnpg.io", everywhere],
-            &["delete", "pods", everywhere],
-            &["create", "podchaos.chaos-mesh.org", everywhere],
-            &["get", "configmaps", everywhere],
-            &["delete", "jobs.batch", everywhere],
-            &["patch", "deployments.apps", everywhere],
-            &["create", "workflows.argoproj.io", everywhere],
-        ];
-        cluster.install_crds();
-        until("the ClusterRole is aggregated", || can_i(cluster, granted[0]));
-        for permission in granted {
-            until("the permission is granted", || can_i(cluster, permission));
-        }
-        for permission in forbidden {
-            assert!(
-                can_i(cluster, permission).is_err(),
-                "unexpected permission: {}",
-                permission.join(" ")
-            );
-        }
-        remove(cluster);
-        cluster.install_crds();
-    }
+pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluster) {
+    let chart = path("manifests/chart");
+    run_helm(cluster, &["lint", "--strict", &chart]);
+    assert_chart_matches_manifest(cluster);
+    assert_run_values_match_manifests(cluster);
+    assert_rbac_values_apply(cluster);
+    assert_unknown_values_are_refused(cluster);
+    crate::manifests::recommended::check_chart(cluster);
 
-    pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluster) {
-        let chart = path("manifests/chart");
-        run_helm(cluster, &["lint", "--strict", &chart]);
-        assert_chart_matches_manifest(cluster);
-        assert_run_values_match_manifests(cluster);
-        assert_rbac_values_apply(cluster);
-        assert_unknown_values_are_refused(cluster);
-        crate::manifests::recommended::check_chart(cluster);
-
-        let namespace_flag = "--namespace=firebreak";
-        remove(cluster);
-        let before = all_objects(cluster);
-        let guarded = "--set=webhooks.guardPods=true";
-        let installed = run_helm(
-            cluster,
-            &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],
-        );
-        assert!(installed.contains("firebreak init policy"), "{installed}");
-        let old = "--set=webhooks.matchConditions=false";
-        let upgraded =
-            run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
-        // A new draft would put the policies back into Audit mode.
-        assert!(!upgraded.contains("firebreak init policy"), "{upgraded}");
-        run_helm(
-            cluster,
-            &[
-                "upgrade",
-                "firebreak",
-                &chart,
-                namespace_flag,
-                "--set=accounts.tools={system:serviceaccount:a:b}",
-            ],
-        );
-        let configuration = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).json();
-        assert_eq!(configuration["metadata"]["ownerReferences"][0]["name"], "firebreak");
-        assert!(configuration.to_string().contains("not-the-books-of-a-tool-of-yours"));
-        let error = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"]).fails();
-        assert!(error.contains("NotFound"), "{error}");
-        check_optional_values(cluster, &chart);
-        crate::manifests::recommended::check_upgrades(cluster, &chart);
-        wait_crds_listable(cluster);
-        run_helm(cluster, &["uninstall", "firebreak", namespace_flag, "--wait"]);
-        cluster.delete_namespace("firebreak");
-        assert_eq!(all_objects(cluster), before);
-    }
+    let namespace_flag = "--namespace=firebreak";
+    remove(cluster);
+    let before = all_objects(cluster);
+    let guarded = "--set=webhooks.guardPods=true";
+    let installed = run_helm(
+        cluster,
+        &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],
+    );
+    assert!(installed.contains("firebreak init policy"), "{installed}");
+    let old = "--set=webhooks.matchConditions=false";
+    let upgraded =
+        run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
+    // A new draft would put the policies back into Audit mode.
+    assert!(!upgraded.contains("firebreak init policy"), "{upgraded}");
+    run_helm(
+        cluster,
+        &[
+            "upgrade",
+            "firebreak",
+            &chart,
+            namespace_flag,
+            "--set=accounts.tools={system:serviceaccount:a:b}",
+        ],
+    );
+    let configuration = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).json();
+    assert_eq!(configuration["metadata"]["ownerReferences"][0]["name"], "firebreak");
+    assert!(configuration.to_string().contains("not-the-books-of-a-tool-of-yours"));
+    let error = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"]).fails();
+    assert!(error.contains("NotFound"), "{error}");
+    check_optional_values(cluster, &chart);
+    crate::manifests::recommended::check_upgrades(cluster, &chart);
+    wait_crds_listable(cluster);
+    run_helm(cluster, &["uninstall", "firebreak", namespace_flag, "--wait"]);
+    cluster.delete_namespace("firebreak");
+    assert_eq!(all_objects(cluster), before);
 }

@@ -308,8 +308,3 @@ fn stays_idle_with_a_hundred_databases(cluster: &TestCluster) {
         }
     });
 }
-
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::only_the_lease_is_written_in_steady_state;
-}

@@ -1,3 +1,3 @@
 //! The inventory and the assessment.
 
-pub(crate) mod long;
+pub(crate) mod profiles;

@@ -321,12 +321,6 @@ fn allow_concurrent_runs(cluster: &TestCluster) {
     patched.expect("the library's policy should be patched");
 }
 
-pub(crate) mod long {
-    use super::*;
-
-    pub(crate) fn library_runs_and_example_database_recovers_from_pod_deletion(
-        cluster: &TestCluster,
-    ) {
-        cluster.with_temporary_cluster(exercise_playground);
-    }
+pub(crate) fn library_runs_and_example_database_recovers_from_pod_deletion(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(exercise_playground);
 }

@@ -1,4 +1,5 @@
 //! Risks and drains.
 
-pub(crate) mod long;
+pub(crate) mod node_loss;
+pub(crate) mod risks;
 pub(crate) mod upgrade_nodes;

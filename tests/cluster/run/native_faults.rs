@@ -127,46 +127,40 @@ fn simulate_slow_nodes(cluster: &TestCluster) -> BackgroundTask {
     })
 }
 
-pub(crate) mod long {
-    use super::*;
-
-    pub(crate) fn stress_pod_runs_on_the_pinned_node_and_is_removed(cluster: &TestCluster) {
-        let runs = RunFixture::start(cluster, 1, None);
-        let name = "stressed";
-        let stress = json!({"duration": "10m", "image": "example/stress:1",
+pub(crate) fn stress_pod_runs_on_the_pinned_node_and_is_removed(cluster: &TestCluster) {
+    let runs = RunFixture::start(cluster, 1, None);
+    let name = "stressed";
+    let stress = json!({"duration": "10m", "image": "example/stress:1",
         "command": ["stress-ng", "--cpu", "1"], "limits": {"cpu": "1", "memory": "64Mi"}});
-        cluster.create_stateful_set(GUARDED_NAMESPACE, name, PODS);
-        // Without the scheduler, the Job's pod stays pending and generates no load yet.
-        cluster.control_plane().kill("kube-scheduler");
-        let workload = json!({"kind": "StatefulSet", "name": name});
-        let spec = json!({"native": {"stress": stress}, "workload": workload});
-        runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
-        runs.create_run(GUARDED_NAMESPACE, name, name);
-        let run = runs.wait_phase(name, &["Injecting"]);
-        let label = format!("{RUN_UID}={}", text(&run, "/metadata/uid"));
-        let list = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods?labelSelector={label}");
-        let stress_pod = || cluster.list(&list).pop().ok_or("no stress pod exists");
-        let pending = until("the stress pod is pending", stress_pod);
-        let path = format!(
-            "/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{}",
-            text(&pending, "/metadata/name")
-        );
-        let slow = json!({"metadata": {"annotations": {IGNORED_BY_KWOK: "true"}}});
-        cluster.request("PATCH", &path, Some(&slow)).expect("the stress pod is patched");
-        let _nodes = simulate_slow_nodes(cluster);
-        assert_stays(Duration::from_secs(5), || {
-            let phase = runs.until(name, "is observed", |_| true).phases.pop();
-            if phase.as_deref() == Some("Injecting") { Ok(()) } else { Err(format!("{phase:?}")) }
-        });
-        cluster.control_plane().launch("kube-scheduler");
-        let run = runs.wait_phase(name, &["Active"]);
-        let spec = stress_pod().expect("the stress pod exists")["spec"].take();
-        assert_eq!(spec["nodeName"], run["status"]["pinned"][0]["node"]);
-        assert_eq!(spec["containers"][0]["resources"]["limits"], stress["limits"]);
-        runs.abort(name);
-        runs.assert_outcome(name, "Aborted", "UserAbort");
-        runs.wait_cleaned_up(name);
-        assert!(stress_pod().is_err());
-        cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
-    }
+    cluster.create_stateful_set(GUARDED_NAMESPACE, name, PODS);
+    // Without the scheduler, the Job's pod stays pending and generates no load yet.
+    cluster.control_plane().kill("kube-scheduler");
+    let workload = json!({"kind": "StatefulSet", "name": name});
+    let spec = json!({"native": {"stress": stress}, "workload": workload});
+    runs.create_experiment(GUARDED_NAMESPACE, name, &spec);
+    runs.create_run(GUARDED_NAMESPACE, name, name);
+    let run = runs.wait_phase(name, &["Injecting"]);
+    let label = format!("{RUN_UID}={}", text(&run, "/metadata/uid"));
+    let list = format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods?labelSelector={label}");
+    let stress_pod = || cluster.list(&list).pop().ok_or("no stress pod exists");
+    let pending = until("the stress pod is pending", stress_pod);
+    let path =
+        format!("/api/v1/namespaces/{GUARDED_NAMESPACE}/pods/{}", text(&pending, "/metadata/name"));
+    let slow = json!({"metadata": {"annotations": {IGNORED_BY_KWOK: "true"}}});
+    cluster.request("PATCH", &path, Some(&slow)).expect("the stress pod is patched");
+    let _nodes = simulate_slow_nodes(cluster);
+    assert_stays(Duration::from_secs(5), || {
+        let phase = runs.until(name, "is observed", |_| true).phases.pop();
+        if phase.as_deref() == Some("Injecting") { Ok(()) } else { Err(format!("{phase:?}")) }
+    });
+    cluster.control_plane().launch("kube-scheduler");
+    let run = runs.wait_phase(name, &["Active"]);
+    let spec = stress_pod().expect("the stress pod exists")["spec"].take();
+    assert_eq!(spec["nodeName"], run["status"]["pinned"][0]["node"]);
+    assert_eq!(spec["containers"][0]["resources"]["limits"], stress["limits"]);
+    runs.abort(name);
+    runs.assert_outcome(name, "Aborted", "UserAbort");
+    runs.wait_cleaned_up(name);
+    assert!(stress_pod().is_err());
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
 }

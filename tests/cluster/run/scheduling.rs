@@ -251,30 +251,26 @@ fn complete_backup(cluster: &TestCluster) {
     });
 }
 
-pub(crate) mod long {
-    use super::*;
-
-    pub(crate) fn emergency_stop_aborts_active_runs_and_skips_new_ones(cluster: &TestCluster) {
-        let runs = RunFixture::start(cluster, 1, None);
-        let name = "drill";
-        runs.launch(name, &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)));
-        runs.wait_phase(name, &["Active"]);
-        // Make the webhook unreachable: an emergency stop must not depend on it.
-        runs.guarded.guards.balancer.set_mode(Mode::Refuse);
-        let error = cluster.create(&crate::support::guarded::chaos("another", 1), "podchaos");
-        let error = error.expect_err("creation must fail while the webhook is down");
-        assert!(error.contains("failed calling webhook"), "{error}");
-        cluster.apply(
-            "apiVersion: firebreak.dev/v1alpha1\nkind: EmergencyStop\nmetadata: {name: incident}\n\
+pub(crate) fn emergency_stop_aborts_active_runs_and_skips_new_ones(cluster: &TestCluster) {
+    let runs = RunFixture::start(cluster, 1, None);
+    let name = "drill";
+    runs.launch(name, &long_running(template_spec(pod_failure, name, ToolBehaviour::Prompt)));
+    runs.wait_phase(name, &["Active"]);
+    // Make the webhook unreachable: an emergency stop must not depend on it.
+    runs.guarded.guards.balancer.set_mode(Mode::Refuse);
+    let error = cluster.create(&crate::support::guarded::chaos("another", 1), "podchaos");
+    let error = error.expect_err("creation must fail while the webhook is down");
+    assert!(error.contains("failed calling webhook"), "{error}");
+    cluster.apply(
+        "apiVersion: firebreak.dev/v1alpha1\nkind: EmergencyStop\nmetadata: {name: incident}\n\
          spec: {reason: an incident}\n",
-        );
-        runs.assert_outcome(name, "Aborted", "EmergencyStop");
-        runs.wait_cleaned_up(name);
-        cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
-        let before = runs.pods(name);
-        runs.create_run(GUARDED_NAMESPACE, name, "another");
-        runs.assert_outcome("another", "Skipped", "EmergencyStop");
-        assert_eq!(runs.pods(name), before);
-        runs.tools.assert_none_denied();
-    }
+    );
+    runs.assert_outcome(name, "Aborted", "EmergencyStop");
+    runs.wait_cleaned_up(name);
+    cluster.wait_pods_ready(GUARDED_NAMESPACE, name, PODS);
+    let before = runs.pods(name);
+    runs.create_run(GUARDED_NAMESPACE, name, "another");
+    runs.assert_outcome("another", "Skipped", "EmergencyStop");
+    assert_eq!(runs.pods(name), before);
+    runs.tools.assert_none_denied();
 }

@@ -304,13 +304,8 @@ pub(crate) fn benchmark(cluster: &TestCluster) {
     println!("{}", kubectl(cluster, "get suites"));
 }
 
-/// The long tier runs the re-exported tests again, at their full load.
-pub(crate) mod long {
-    pub(crate) use super::suite_acts_for_its_author_and_follows_its_selection;
-    use super::*;
-
-    pub(crate) fn thirty_databases_climb_through_a_change_of_leader(cluster: &TestCluster) {
-        cluster.with_temporary_cluster(|cluster| {
+pub(crate) fn thirty_databases_climb_through_a_change_of_leader(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
         let mut fixture = RunFixture::start(cluster, 2, None);
         allow_suites(cluster);
         // Without its blackout, this namespace would come first.
@@ -343,10 +338,10 @@ pub(crate) mod long {
         let table = kubectl(cluster, "get suites").split_whitespace().collect::<Vec<_>>().join(" ");
         assert!(table.contains("PROVEN DUE FAILING CANNOT-RUN OVERDUE STATE REASONS AGE estate 30 30 0 0 0 0 Active"), "{table}");
     });
-    }
+}
 
-    pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster) {
-        cluster.with_temporary_cluster(|cluster| {
+pub(crate) fn failures_stop_a_database_and_then_the_suite(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
         let fixture = RunFixture::start(cluster, 1, None);
         let receiver = Receiver::start(cluster, "never busy");
         allow_suites(cluster);
@@ -394,10 +389,10 @@ pub(crate) mod long {
         wait_for(cluster, &json!({"proven": 2}));
         assert_eq!(cluster.list(&format!("{GROUP}/namespaces/sound/experimentruns")).len(), 1);
     });
-    }
+}
 
-    pub(crate) fn suite_whose_runs_are_skipped_is_overdue_and_says_so(cluster: &TestCluster) {
-        cluster.with_temporary_cluster(|cluster| {
+pub(crate) fn suite_whose_runs_are_skipped_is_overdue_and_says_so(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
         let fixture = RunFixture::start(cluster, 1, None);
         let receiver = Receiver::start(cluster, "never busy");
         allow_suites(cluster);
@@ -418,5 +413,4 @@ pub(crate) mod long {
             ensure(text.lines().any(is_overdue), "it is missing")
         });
     });
-    }
 }

@@ -7,13 +7,13 @@ use serde::Serialize;
 
 use super::chaos::read_cluster;
 use crate::api::policy::EXEMPTION;
+use crate::api::policy::exemption::Override;
 use crate::api::stop::StoppedObject;
 use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::terminal::style::Paint;
 use crate::cluster::k8s::chaos::stuck_pods;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::stored_runs::list_all;
-use crate::guard::policy::Override;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Inventory, Origin};
 use crate::operators::BackupPlugin;

@@ -6,7 +6,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::backup::long::gitops::{delete_database, get_stored, send};
+use crate::backup::gitops::{delete_database, get_stored, send};
 use crate::harness::TestCluster;
 use crate::support::backup_dependencies::{
     BackupFixture, INJECTED_ANNOTATION, NAMESPACE, minimal_database,

@@ -99,7 +99,7 @@ fn check(eu: &TestCluster, us: &TestCluster, ap: &TestCluster) {
     install_crds(eu, &[CNPG]);
     install_crds(us, &[CNPG, POD_CHAOS]);
     let (source, replica) =
-        include_str!("../../../data/replica-cluster.yaml").split_once("---\n").unwrap();
+        include_str!("../../data/replica-cluster.yaml").split_once("---\n").unwrap();
     eu.apply(source);
     us.apply(replica);
     let record = json!({"id": "default/web", "selectorKey": ".", "phase": "Injected", "injectedCount": 1, "recoveredCount": 0});

@@ -1,3 +1,0 @@
-//! Tests that CI leaves out.
-
-pub(crate) mod policy_forms;

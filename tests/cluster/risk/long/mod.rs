@@ -1,4 +1,0 @@
-//! Tests that CI leaves out.
-
-pub(crate) mod node_loss;
-pub(crate) mod risks;
