@@ -56,7 +56,8 @@ pub enum BackupSkipReason {
 
 impl BackupSkipReason {
     /// All reasons.
-    pub const ALL: [Self; 20] = [
+    #[cfg(test)]
+    pub(crate) const ALL: [Self; 20] = [
         Self::NotAsked,
         Self::Unreadable,
         Self::Deleted,

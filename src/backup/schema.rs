@@ -49,14 +49,6 @@ impl Schema {
         self.is_assumed() || self.find(path).is_some()
     }
 
-    /// Whether the field at `path` has no `enum`, or one that contains `value`.
-    #[must_use]
-    pub fn accepts(&self, path: &str, value: &str) -> bool {
-        let allowed = self.find(path).and_then(|field| field.get("enum"));
-        let allowed = allowed.and_then(Value::as_array);
-        allowed.is_none_or(|allowed| allowed.iter().any(|candidate| candidate == value))
-    }
-
     fn find(&self, path: &str) -> Option<&Value> {
         let mut schema = &self.0;
         for part in path.split('.') {
@@ -196,8 +188,6 @@ mod tests {
         for path in ["spec.list[].on", "spec.map.on", "spec.any.x", "status"] {
             assert!(!schema.has(path), "{path}");
         }
-        assert!(schema.accepts("spec.list[].name", "a"));
-        assert!(!schema.accepts("spec.list[].name", "c"));
     }
 
     #[test]

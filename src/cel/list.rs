@@ -24,11 +24,6 @@ pub trait ListView: Send + Sync {
 
     /// Returns the element at a zero-based index, or `None` if it is out of range.
     fn get(&self, index: usize) -> Option<Value<'_>>;
-
-    /// Whether the list is empty.
-    fn is_empty(&self) -> bool {
-        self.len() == 0
-    }
 }
 
 impl<F: RecordView> ListView for Vec<F> {

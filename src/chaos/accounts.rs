@@ -164,12 +164,6 @@ impl Accounts {
     /// Only the built-in lists.
     pub const BUILT_IN: &'static Self = &Self { tools: Vec::new(), operators: Vec::new() };
 
-    /// Whether the user is the controller of a chaos tool.
-    #[must_use]
-    pub fn is_tool(&self, user: &User) -> bool {
-        has_tool_name(user) || self.is_added_tool(user)
-    }
-
     /// Whether the user is a controller that stores its state in objects of this API group. An
     /// added user is not tied to one tool, so it counts for all of them.
     #[must_use]
@@ -181,12 +175,6 @@ impl Accounts {
     fn is_added_tool(&self, user: &User) -> bool {
         let mut added = self.tools.iter();
         added.any(|pattern| matches_glob(pattern, &user.name))
-    }
-
-    /// Whether the user is a database operator.
-    #[must_use]
-    pub fn is_operator(&self, user: &User) -> bool {
-        has_operator_name(user) || self.is_added_operator(user)
     }
 
     fn is_added_operator(&self, user: &User) -> bool {
@@ -243,9 +231,13 @@ mod tests {
         User::named(name)
     }
 
+    fn trust(accounts: &Accounts) -> ControllerTrust<'_> {
+        ControllerTrust { accounts, recognition: Recognition::Unchecked }
+    }
+
     #[test]
     fn operator_is_recognized_by_service_account_name_in_any_namespace() {
-        let recognized = |name| Accounts::BUILT_IN.is_operator(&user(name));
+        let recognized = |name| trust(Accounts::BUILT_IN).is_operator(&user(name));
         assert!(recognized("system:serviceaccount:pxc:percona-xtradb-cluster-operator"));
         assert!(recognized("system:serviceaccount:cnpg-system:cnpg-manager"));
         assert!(!recognized("cnpg-manager"));
@@ -258,8 +250,8 @@ mod tests {
         let operator = user("system:serviceaccount:db:our-operator");
         let recognized = |accounts: &Accounts| {
             let built_in = user("system:serviceaccount:litmus:litmus");
-            assert!(accounts.is_tool(&built_in) && !accounts.is_operator(&built_in));
-            [accounts.is_tool(&tool), accounts.is_operator(&operator)]
+            assert!(trust(accounts).is_tool(&built_in) && !trust(accounts).is_operator(&built_in));
+            [trust(accounts).is_tool(&tool), trust(accounts).is_operator(&operator)]
         };
         assert_eq!(recognized(Accounts::BUILT_IN), [false, false]);
         let strings = |strings: &[&str]| strings.iter().map(|&text| text.to_owned()).collect();
@@ -270,7 +262,7 @@ mod tests {
         assert_eq!(recognized(&added), [true, true]);
         assert!(added.is_controller_of(&tool, "chaos-mesh.org"));
         assert!(!added.is_controller_of(&tool, "networking.k8s.io"));
-        assert!(!added.is_operator(&user("our-operator")));
-        assert!(!added.is_tool(&operator));
+        assert!(!trust(&added).is_operator(&user("our-operator")));
+        assert!(!trust(&added).is_tool(&operator));
     }
 }

@@ -1,4 +1,4 @@
 //! What is in a cluster, and what follows from that for each database.
 
 pub mod inventory;
-pub(crate) mod assessment;
+pub mod assessment;

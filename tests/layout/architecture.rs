@@ -411,7 +411,7 @@ fn core_does_no_io() {
 /// `.clippy.toml` does the same for the fields of `Database`.
 #[test]
 fn only_the_assessment_reads_the_facts_about_backups() {
-    const FACTS: [&str; 5] = ["BackupFacts", "Lack", "LastBackup", "LogArchive", "ScheduleState"];
+    const FACTS: [&str; 4] = ["BackupFacts", "Lack", "LogArchive", "ScheduleState"];
     assert_no_findings(&SOURCES, |file| {
         // Unit tests and their fixture build facts.
         let code = file.text.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();

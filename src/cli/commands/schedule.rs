@@ -212,14 +212,6 @@ fn filter_experiments(read: &ManifestSet) -> Vec<Object> {
     objects.filter(|it| it.is(GROUP, KIND)).cloned().collect()
 }
 
-/// Reads the SanctionedExperiments from manifests.
-///
-/// # Errors
-/// Fails if an input cannot be read.
-pub fn read_experiments(paths: &[String]) -> anyhow::Result<Vec<Object>> {
-    Ok(filter_experiments(&read(paths)?))
-}
-
 /// Returns the ticks, merged with those that a Kubernetes CronJob would fire but firebreak drops.
 fn tick_rows(
     schedule: &Schedule,

@@ -52,9 +52,6 @@ impl DatabaseQuery<'_> {
     }
 }
 
-/// Function that inspects a database. Returns `None` for objects that are not databases.
-pub type InspectFn<T> = fn(&DatabaseQuery<'_>) -> Option<T>;
-
 impl BackupContextSource {
     /// Creates a source for a live cluster.
     #[must_use]
@@ -81,16 +78,6 @@ impl BackupContextSource {
     /// # Errors
     /// Fails if the live cluster is no longer reachable.
     pub fn inspect_all<T>(
-        &self,
-        subjects: &[InputRequest],
-        defaults: &Defaults,
-        inspect: InspectFn<T>,
-    ) -> anyhow::Result<Vec<T>> {
-        self.inspect_with(subjects, defaults, inspect)
-    }
-
-    /// Like [`Self::inspect_all`], for a closure.
-    pub(super) fn inspect_with<T>(
         &self,
         subjects: &[InputRequest],
         defaults: &Defaults,

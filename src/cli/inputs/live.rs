@@ -24,7 +24,7 @@ use crate::chaos;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::client::{ClientOptions, ConfigSource, client, config, context_configs};
 use crate::cluster::k8s::retry::retrying_client;
-use crate::cluster::k8s::watch::{ListedKind, ServedKind, namespaced_client, read_with_profiles};
+use crate::cluster::k8s::watch::{ListedKind, ServedKind, namespaced_client, read};
 use crate::guard::policy::{did_you_mean, nearest};
 use crate::model::inventory::{ClusterCache, RESTORE_TEST, STORAGE_KINDS};
 
@@ -257,8 +257,8 @@ impl LiveClusterArgs {
         filter: impl Fn(&ServedKind) -> bool,
         put: impl Fn(&mut T, Object),
     ) -> anyhow::Result<Vec<ListedKind<T>>> {
-        let read = async |client| read_with_profiles(&client, profiles, filter, put).await;
-        let lists = self.with_client(read)?;
+        let list = async |client| read(&client, profiles, filter, put).await;
+        let lists = self.with_client(list)?;
         lists.with_context(|| self.no_response())
     }
 

@@ -48,7 +48,7 @@ use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cluster::k8s::review;
 use crate::model::inventory::{Group, Inventory, Origin};
 use cluster::{ClusterArgs, split_with_profiles};
-use databases::{BackupContextSource, InspectFn};
+use databases::BackupContextSource;
 use live::LiveClusterState;
 use manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure, SkippedDocument};
 use manifest_lookup::{ManifestLookup, database_kind};
@@ -153,25 +153,6 @@ impl InputArgs {
             None if self.meant.is_live()? => self.meant.live.default_namespace(),
             None => Ok(ManifestReader::default().namespace.to_owned()),
         }
-    }
-
-    /// Reads all inputs as requests by `user`. The policies of a live cluster are read only if
-    /// `with_policies` is set.
-    ///
-    /// # Errors
-    /// Fails if the world cannot be read, because a verdict based on part of a cluster would be
-    /// meaningless.
-    pub fn load(
-        &self,
-        paths: &[String],
-        user: &User,
-        with_policies: bool,
-    ) -> anyhow::Result<LoadedInputs> {
-        let repository = RepositoryArgs::default();
-        let options = ReadOptions::new(with_policies);
-        let mut objects = self.read_repository(&repository, paths)?.merged();
-        let clusters = self.load_clusters(&mut objects, paths, user, options)?;
-        Ok(clusters.into_iter().next().context("no cluster was read")?.loaded)
     }
 
     pub(crate) fn read_repository(
@@ -304,16 +285,7 @@ impl LoadedInputs {
     ///
     /// # Errors
     /// Fails if the BackupDefaults do not compile, or the live cluster is no longer reachable.
-    pub fn inspect_databases<T>(
-        &mut self,
-        rules: &ActivePolicies,
-        inspect: InspectFn<T>,
-    ) -> anyhow::Result<Vec<T>> {
-        self.inspect_databases_with(rules, inspect)
-    }
-
-    /// Like [`Self::inspect_databases`], for a closure.
-    pub(crate) fn inspect_databases_with<T>(
+    pub(crate) fn inspect_databases<T>(
         &mut self,
         rules: &ActivePolicies,
         inspect: impl Fn(&databases::DatabaseQuery<'_>) -> Option<T>,
@@ -329,7 +301,7 @@ impl LoadedInputs {
             .filter_map(|it| it.request.object.as_ref())
             .any(|it| database_kind(it).is_some());
         if has_databases {
-            self.sight.inspect_with(&self.subjects, &defaults, inspect)
+            self.sight.inspect_all(&self.subjects, &defaults, inspect)
         } else {
             Ok(Vec::new())
         }

@@ -51,19 +51,6 @@ impl WorldPolicies {
         let policies = if own.is_empty() { PolicySet::built_in() } else { &own };
         policies.isolate(inventory).into_owned()
     }
-
-    /// Validates the objects, even if others override them. Each is compiled separately, so
-    /// duplicate names, such as from several clusters, are not an error.
-    ///
-    /// # Errors
-    /// Returns all problems of the first invalid object.
-    pub fn validate(&self) -> anyhow::Result<()> {
-        for object in self.found.chunks(1) {
-            compile(object)?;
-            compile_defaults(object)?;
-        }
-        Ok(())
-    }
 }
 
 /// Policies and BackupDefaults given as arguments, which override those of the cluster.

@@ -14,7 +14,7 @@ use crate::admit::account_in;
 use crate::admit::windows::closed_windows;
 use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
-use crate::guard::policy::{ClosedWindow, PolicySet, Starter, possibly_closed_for};
+use crate::guard::policy::{ClosedWindow, PolicySet, Starter, possibly_closed_windows};
 use crate::model::inventory::Inventory;
 use crate::run::sanctioned::CompiledExperiment;
 
@@ -115,7 +115,7 @@ impl ClusterPolicies {
         let (windows, certain) = match resolved {
             Some(Ok(windows)) => (windows, true),
             Some(Err(_)) | None => {
-                (possibly_closed_for(starter, &self.policies, (tick, duration)), false)
+                (possibly_closed_windows(starter, &self.policies, (tick, duration)), false)
             }
         };
         let convert = |window: ClosedWindow| BlockingWindow {

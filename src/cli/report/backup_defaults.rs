@@ -110,16 +110,6 @@ fn was_skipped_for(injection: &Injection, reason: BackupSkipReason) -> bool {
     injection.left.as_ref().is_some_and(|left| left.why == reason)
 }
 
-/// Returns a hint that tells the user how to supply a missing schema.
-#[must_use]
-pub fn missing_crd_hint(object: &Object) -> String {
-    let reference = object.reference();
-    format!(
-        "the schema of {} is unknown: include the CRD from {} in the inputs",
-        reference.kind, reference.group
-    )
-}
-
 /// Returns the patched object, as the API server would store it.
 fn patched(request: &Request, injection: &Injection) -> Option<Object> {
     let before = request.object.as_ref()?;

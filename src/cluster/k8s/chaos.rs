@@ -51,7 +51,7 @@ pub(crate) async fn list(client: &DynamicClient) -> ChaosListing {
     let pods: Vec<_> = labels.map(|label| list(kind_ref("", "v1", "Pod", ""), label)).collect();
     let api = client.client();
     let (watched, mut others) =
-        tokio::join!(watch::read_with_profiles(&api, &[], is_wanted, put), join_all(pods));
+        tokio::join!(watch::read(&api, &[], is_wanted, put), join_all(pods));
     let has_argo = watched.iter().flatten().any(|it| it.served.group == "argoproj.io");
     if has_argo {
         others.push(list(kind_ref("argoproj.io", "v1alpha1", "Workflow", ""), "").await);

@@ -163,7 +163,7 @@ fn is_transient_denial(status: &Status) -> bool {
 
 /// API client for objects of any known kind.
 #[derive(Clone)]
-pub(crate) struct DynamicClient {
+pub struct DynamicClient {
     client: Client,
     /// Whether patches and deletions are dry runs.
     dry_run: bool,

@@ -11,7 +11,7 @@ mod exec_plugin;
 pub mod client;
 #[cfg(test)]
 pub(crate) mod fake_client;
-pub(crate) mod retry;
+pub mod retry;
 pub(crate) mod strip_managed_fields;
 mod unguarded;
 pub mod review;

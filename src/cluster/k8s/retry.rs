@@ -15,7 +15,7 @@ const SLOW_AFTER: Duration = Duration::from_secs(3);
 
 /// Returns a client that sends a throttled GET again, and calls `on_slow` while one takes long. Writes are not retried:
 /// 429 also denies an eviction.
-pub(crate) fn retrying_client(inner: Client, on_slow: fn()) -> Client {
+pub fn retrying_client(inner: Client, on_slow: fn()) -> Client {
     let namespace = inner.default_namespace().to_owned();
     let service = tower::service_fn(move |request| send(inner.clone(), request, on_slow));
     Client::new(service, namespace)

@@ -122,16 +122,7 @@ pub(crate) fn closed_for(
 
 /// Returns the windows of all `Deny` policies that could block chaos on an unknown target.
 /// Blackouts for database backups are not included, because their schedules come from the database.
-#[must_use]
-pub fn possibly_closed_windows(
-    policies: &PolicySet,
-    when: (Timestamp, Duration),
-) -> Vec<ClosedWindow> {
-    possibly_closed_for(Starter::Anyone, policies, when)
-}
-
-/// Like [`possibly_closed_windows`], for this starter.
-pub(crate) fn possibly_closed_for(
+pub(crate) fn possibly_closed_windows(
     starter: Starter,
     policies: &PolicySet,
     when: (Timestamp, Duration),
@@ -329,7 +320,10 @@ mod tests {
         others["protects"] = json!({"namespaces": {"matchLabels": {"environment": "staging"}}});
         let set = PolicySet::compile(&[policy(&others)]).unwrap();
         let at = |text: &str| (text.parse().unwrap(), Duration::ZERO);
-        assert_eq!(possibly_closed_windows(&set, at("2026-10-01T10:30:00Z")).len(), 1);
-        assert_eq!(possibly_closed_windows(&set, at("2026-10-01T12:00:00Z")), []);
+        assert_eq!(
+            possibly_closed_windows(Starter::Anyone, &set, at("2026-10-01T10:30:00Z")).len(),
+            1
+        );
+        assert_eq!(possibly_closed_windows(Starter::Anyone, &set, at("2026-10-01T12:00:00Z")), []);
     }
 }

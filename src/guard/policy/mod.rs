@@ -45,8 +45,8 @@ mod fixture;
 
 pub use crate::api::crds::{crds, tidied};
 pub use crate::api::reason::Reason;
-pub use closed_windows::{ClosedWindow, Requester, closed_windows, possibly_closed_windows};
-pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_for};
+pub use closed_windows::{ClosedWindow, Requester, closed_windows};
+pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_windows};
 pub use compile::{Policy, PolicyError, PolicySet};
 pub(crate) use drains::drain_command;
 pub(crate) use drains::{STUCK_EVICTION, is_stuck};
@@ -54,7 +54,6 @@ pub use exemption::Exemption;
 pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
 pub(crate) use freshness::BackupProblem;
 pub(crate) use limits::caveats;
-pub use limits::limit_names;
 pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
 pub(crate) use overrides::command as override_command;
@@ -293,7 +292,7 @@ mod tests {
 
     #[test]
     fn limit_names_are_unique() {
-        let mut names: Vec<&str> = limit_names().collect();
+        let mut names: Vec<&str> = limits::limit_names().collect();
         let all = names.len();
         names.sort_unstable();
         names.dedup();

@@ -149,7 +149,7 @@ pub(super) fn quantity(count: u32, noun: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::guard::policy::limit_names;
+    use crate::guard::policy::limits::limit_names;
 
     #[test]
     fn every_limit_can_be_permitted_by_its_name() {

@@ -10,7 +10,7 @@ use crate::model::inventory::{BackupFacts, LogArchive, LogUse, RestorePoint, Uns
 
 /// The state of point-in-time recovery.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) enum Archive {
+pub enum Archive {
     Off,
     /// The log is not archived, for this reason.
     Failing(String),
@@ -88,7 +88,7 @@ fn window_start<'a>(
     bases.find(|point| is_usable(point)).map(|point| point.time)
 }
 
-pub(super) fn archive<'a>(
+fn archive<'a>(
     facts: &'a BackupFacts,
     flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
 ) -> Archive {
@@ -111,7 +111,7 @@ pub(super) fn archive<'a>(
 
 impl Assessment<'_> {
     /// Returns the times that it can be restored to, however long ago they are.
-    pub(crate) fn archive(self) -> Archive {
+    pub fn archive(self) -> Archive {
         archive(self.facts(), |point| self.flaw(point))
     }
 

@@ -263,8 +263,11 @@ impl<'a> Assessment<'a> {
     }
 
     /// Describes the backup, restore or other operation in progress. One may be while they cannot be listed.
-    pub(crate) fn operation(self) -> Option<&'a str> {
-        operation(self.database, self.running_backup())
+    pub fn operation(self) -> Option<&'a str> {
+        let backup = self.running_backup().map(|backup| backup.description.as_str());
+        let other = self.database.operation.as_deref();
+        let known = if self.database.is_repairing { backup.or(other) } else { other.or(backup) };
+        known.or(self.facts().list_error.as_deref())
     }
 
     /// Whether it is busy only with recovering missing members.
@@ -280,14 +283,4 @@ impl<'a> Assessment<'a> {
     pub(super) fn stuck_for(self, backup: &RunningBackup) -> Option<Duration> {
         age_of(backup.started?, self.now).filter(|age| *age > STUCK_AFTER)
     }
-}
-
-pub(super) fn operation<'a>(
-    database: &'a Database,
-    backup: Option<&'a RunningBackup>,
-) -> Option<&'a str> {
-    let backup = backup.map(|backup| backup.description.as_str());
-    let other = database.operation.as_deref();
-    let known = if database.is_repairing { backup.or(other) } else { other.or(backup) };
-    known.or(database.backup_facts.list_error.as_deref())
 }

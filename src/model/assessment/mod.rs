@@ -22,7 +22,6 @@ mod outlook;
 mod removal;
 mod way_back;
 mod remnants;
-mod released;
 
 use std::time::Duration;
 
@@ -31,7 +30,8 @@ use jiff::{SignedDuration, Timestamp};
 use crate::model::inventory::{
     BackupFacts, CEPH_MONITORS, Database, Definition, Group, GroupId, Inventory,
 };
-pub(crate) use archive::{Archive, Reach};
+pub use archive::Archive;
+pub(crate) use archive::Reach;
 pub(crate) use drills::Evidence;
 pub(crate) use health::{Health, MemberCount};
 pub(crate) use holders::starts_from_data;
@@ -41,7 +41,8 @@ pub(crate) use plan::{Plan, backup_times, gap_beyond, parse_schedule, plan_of_to
 pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_seconds};
 pub(crate) use remnants::Primary;
 pub(crate) use removal::RemovalHazard;
-pub(crate) use restore_points::{Backup, Flaw, NoBackup};
+pub use restore_points::NoBackup;
+pub(crate) use restore_points::{Backup, Flaw};
 pub(crate) use shared_archives::{SharedArchives, archives_of};
 pub(crate) use survival::{Loss, Placement, Survival};
 pub(crate) use volumes::{VolumeHazard, ephemeral_engine, is_cache, volume_hazard};
@@ -55,7 +56,7 @@ const MAX_CLOCK_SKEW: SignedDuration = SignedDuration::from_mins(5);
 
 /// One database at one time. Each answer is computed when it is asked for.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct Assessment<'a> {
+pub struct Assessment<'a> {
     pub(crate) group: &'a Group,
     inventory: &'a Inventory,
     database: &'a Database,
@@ -64,7 +65,7 @@ pub(crate) struct Assessment<'a> {
 
 impl<'a> Assessment<'a> {
     /// Returns `None` for a workload that is no database.
-    pub(crate) fn of(inventory: &'a Inventory, group: &'a Group, now: Timestamp) -> Option<Self> {
+    pub fn of(inventory: &'a Inventory, group: &'a Group, now: Timestamp) -> Option<Self> {
         Some(Self { group, inventory, database: group.database.as_deref()?, now })
     }
 

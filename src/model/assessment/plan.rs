@@ -117,7 +117,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns its own schedules that take backups.
-    pub(crate) fn schedules(self) -> impl Iterator<Item = &'a BackupSchedule> {
+    pub fn schedules(self) -> impl Iterator<Item = &'a BackupSchedule> {
         self.facts().schedules.iter().filter(|schedule| defect(schedule).is_none())
     }
 

@@ -9,19 +9,19 @@ use super::bucket_server::BucketHazard;
 use super::drills::open_failures;
 use super::{Assessment, age_of};
 use crate::model::inventory::{
-    BackupFacts, FailedDrill, Lack, LogArchive, LogUse, RestorePoint, Unseen,
+    BackupFacts, Database, FailedDrill, Lack, LogArchive, LogUse, RestorePoint, Unseen,
 };
 
 /// A backup that counts.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Backup<'a> {
-    pub(crate) point: &'a RestorePoint,
+pub struct Backup<'a> {
+    pub point: &'a RestorePoint,
     pub(crate) age: Duration,
 }
 
 /// Why no backup counts.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) enum NoBackup<'a> {
+pub enum NoBackup<'a> {
     /// None has completed.
     Missing,
     Unusable(Flaw<'a>),
@@ -31,7 +31,7 @@ pub(crate) enum NoBackup<'a> {
 
 /// Why a backup does not count, although its tool records a success.
 #[derive(Debug, Clone, Copy, PartialEq)]
-pub(crate) struct Flaw<'a> {
+pub struct Flaw<'a> {
     pub(super) point: &'a RestorePoint,
     cause: Cause<'a>,
 }
@@ -86,7 +86,7 @@ impl<'a> Flaw<'a> {
         )
     }
 
-    pub(crate) fn is_of_archive(self) -> bool {
+    pub fn is_of_archive(self) -> bool {
         matches!(self.cause, Cause::ArchiveFails(_) | Cause::Lacks(Lack::OwnArchive(_)))
     }
 
@@ -189,7 +189,20 @@ fn counting<'a>(
     sound.filter_map(move |point| Some(Backup { point, age: age_of(point.time, now)? }))
 }
 
-pub(super) fn latest<'a>(
+impl Database {
+    /// Returns the time of the newest backup that counts. This is for the inventory, which has no
+    /// clock, so the backups are assessed as of the last backup or drill.
+    pub(crate) fn last_backup_time(&self) -> Option<Timestamp> {
+        let facts = &self.backup_facts;
+        let drills = facts.drills.passed.iter().map(|drill| drill.restored_at);
+        let then = drills.chain(facts.points.first().map(|point| point.time)).max()?;
+
+        let backup = latest(facts, then, |point| Flaw::of(point, facts, then)).ok()?;
+        Some(backup.point.time)
+    }
+}
+
+fn latest<'a>(
     facts: &'a BackupFacts,
     now: Timestamp,
     flaw: impl Fn(&'a RestorePoint) -> Option<Flaw<'a>>,
@@ -232,7 +245,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns the newest backup that counts.
-    pub(crate) fn latest(self) -> Result<Backup<'a>, NoBackup<'a>> {
+    pub fn latest(self) -> Result<Backup<'a>, NoBackup<'a>> {
         latest(self.facts(), self.now, |point| self.flaw(point))
     }
 

@@ -59,10 +59,6 @@ pub struct Database {
     pub quorum: Quorum,
     /// The reason, if the database reports itself as unhealthy.
     pub unhealthy: Option<String>,
-    /// The operation in progress, if any: a backup, a restore or an upgrade.
-    pub busy: Option<String>,
-    /// Whether it is busy only with recovering missing members.
-    pub mending: bool,
     /// Whether it is paused, hibernated or suspended.
     pub paused: bool,
     /// Phrase about its operator that verdicts repeat. Unlike a doubt, it does not block runs.
@@ -70,14 +66,10 @@ pub struct Database {
     pub(crate) replication: Replication,
     /// Replication lag, if reported.
     pub lag: Option<Duration>,
-    /// The newest finished backup.
-    pub backup: LastBackup,
     /// Time of the last successful restore of its backups, if known: in place, or into a new
     /// database, in which case this is that database's creation time. A successful backup is not a
     /// tested restore.
     pub restored: Option<Timestamp>,
-    /// Whether point-in-time recovery is possible, though perhaps not to a recent time.
-    pub point_in_time: Option<bool>,
     pub(crate) backup_facts: BackupFacts,
     /// The operation in progress, other than a backup.
     pub(crate) operation: Option<String>,
@@ -86,9 +78,6 @@ pub struct Database {
     /// Namespace and name of the CronJob that takes its backups, if any. It can be triggered on
     /// demand.
     pub backed_up_by: Option<(String, String)>,
-    /// Its own backup schedules as five-field cron expressions, each with its time zone if
-    /// specified. A schedule that five fields cannot express is stored verbatim.
-    pub backup_schedules: Vec<(String, Option<String>)>,
     /// Further facts, if a DatabaseProfile recognized it.
     pub profile: Option<Box<ProfileFacts>>,
 }
@@ -104,20 +93,15 @@ impl Database {
             standbys: Vec::new(),
             quorum: Quorum::None,
             unhealthy: None,
-            busy: None,
-            mending: false,
             paused: false,
             warning: None,
             replication: Replication::default(),
             lag: None,
-            backup: LastBackup::Never,
             restored: None,
-            point_in_time: None,
             backup_facts,
             operation: None,
             is_repairing: false,
             backed_up_by: None,
-            backup_schedules: Vec::new(),
             profile: None,
         }
     }
@@ -307,17 +291,6 @@ impl Quorum {
             Self::None => 0,
         }
     }
-}
-
-/// State of a database's newest backup.
-#[derive(Debug, Clone, PartialEq)]
-pub enum LastBackup {
-    /// It finished at this time.
-    At(Timestamp),
-    /// The database has no backup.
-    Never,
-    /// It cannot be determined; the phrase gives the reason.
-    Unknown(String),
 }
 
 impl Inventory {

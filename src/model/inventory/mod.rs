@@ -62,7 +62,7 @@ pub(crate) use database::{EngineFacts, Sources, basename, by_image, chart_engine
 pub(crate) use database::{Family, parse_major_minor};
 pub use database::{FamilyKind, ROLE_LABEL, engines, families};
 pub(crate) use group::names_kind;
-pub use group::{Database, Group, LastBackup, Quorum, Writer};
+pub use group::{Database, Group, Quorum, Writer};
 pub(crate) use manifests::declared::Declared;
 pub(crate) use manifests::definition::{ACCEPT_RISK, Definition};
 pub(crate) use manifests::expand::MAX_EXPANDED_PODS;

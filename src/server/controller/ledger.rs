@@ -37,13 +37,9 @@ type FirstSeen = HashMap<Key, Instant>;
 /// Keys of the reservations whose object has been seen.
 type Observed = HashSet<Key>;
 
-/// Reconciles the ledgers until cancelled.
-pub async fn run(store: Arc<dyn LedgerStore>, views: Arc<dyn ViewSource>) {
-    run_with(store, views, None).await;
-}
-
-/// Like [`run`]. With a `client`, a removal that the API server has refused is released early.
-pub(crate) async fn run_with(
+/// Reconciles the ledgers until cancelled. With a `client`, a removal that the API server has refused is
+/// released early.
+pub async fn run(
     store: Arc<dyn LedgerStore>,
     views: Arc<dyn ViewSource>,
     client: Option<DynamicClient>,

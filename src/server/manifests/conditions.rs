@@ -12,8 +12,6 @@ use crate::operators::DatabaseOperator;
 /// A match condition. The webhook is called only if all conditions of its entry are true.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MatchCondition {
-    /// The user is not a chaos tool's controller.
-    NotATool,
     /// The request is not a chaos tool's controller updating only status or finalizers.
     NotItsBooks,
     /// The user is not a database operator.
@@ -62,7 +60,6 @@ impl MatchCondition {
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
-            Self::NotATool => "not-a-chaos-tool",
             Self::NotItsBooks => "not-the-books-of-a-chaos-tool",
             Self::NotAnOperator => "not-a-database-operator",
             Self::NotTheCluster => "not-the-cluster-itself",
@@ -88,7 +85,6 @@ impl MatchCondition {
     #[must_use]
     pub fn expression(self) -> String {
         match self {
-            Self::NotATool => format!("!({})", is_chaos_tool()),
             Self::NotItsBooks => format!("!({})", is_status_update()),
             Self::NotAnOperator => format!("!({})", is_operator()),
             Self::NotTheCluster => format!("!({IS_SYSTEM_USER})"),
@@ -134,11 +130,6 @@ const IS_SYSTEM_USER: &str = "request.userInfo.username.startsWith('system:servi
 /// A ServiceAccount that may delete pods in every namespace sends the request, as `judge::controller` checks it.
 const MAY_DELETE_PODS: &str = "request.userInfo.username.startsWith('system:serviceaccount:') && \
     authorizer.group('').resource('pods').check('delete').allowed()";
-
-fn is_chaos_tool() -> String {
-    let names: Vec<&str> = chaos::TOOLS.iter().map(|row| row.0).collect();
-    format!("request.userInfo.username in [{}]", quoted(&names))
-}
 
 /// A controller writes only the status and the finalizers, as in `chaos::writes_only_status`.
 fn is_status_update() -> String {

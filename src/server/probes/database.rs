@@ -44,14 +44,11 @@ impl RunDatabase<'_> {
 impl Prober {
     /// Returns the health of a database according to its members, and starts to sample them on the
     /// first call. Returns `None` if the run has no SQL probe that can log in to them.
+    ///
+    /// The run's pre-flight checks have read the members `answered`. One of those that is cut off when
+    /// a new leader takes over must hold up the recovery.
     #[must_use]
-    pub fn replication(&self, run: &RunDatabase<'_>) -> Option<ReplicationHealth> {
-        self.resume_replication(run, &[])
-    }
-
-    /// Like [`Self::replication`], for a run whose pre-flight checks have read the members `answered`.
-    /// One of those that is cut off when a new leader takes over must hold up the recovery.
-    pub(crate) fn resume_replication(
+    pub fn replication(
         &self,
         run: &RunDatabase<'_>,
         answered: &[&str],

@@ -38,7 +38,7 @@ pub(super) fn leader_elector(config: &Config, deps: &ServerDeps) -> LeaderElecto
 pub(super) fn ledger_task(deps: &ServerDeps) -> LeaderTask {
     let state = (Arc::clone(&deps.store), Arc::clone(&deps.outlook), deps.client.clone());
     task(state, |(store, views, client)| {
-        ledger::run_with(store, views, Some(DynamicClient::new(client)))
+        ledger::run(store, views, Some(DynamicClient::new(client)))
     })
 }
 
@@ -67,7 +67,7 @@ pub(super) fn backup_task(
     let views = Arc::clone(&deps.outlook);
     let state = (deps.client.clone(), views, Arc::clone(injector), Arc::clone(announcements));
     task(state, |(client, views, injector, announcements)| {
-        backup::run_on(views.changes(), client, injector, announcements, move || views.beside())
+        backup::run(views.changes(), client, injector, announcements, move || views.beside())
     })
 }
 
@@ -77,7 +77,7 @@ pub(super) fn storage_check_task(deps: &ServerDeps, namespace: &str) -> LeaderTa
     let client = deps.client.clone();
     let views = Arc::clone(&deps.outlook);
     task((client, views, namespace.to_owned()), |(client, views, namespace)| {
-        backup::verify_on(views.changes(), client, namespace, move || views.beside())
+        backup::verify(views.changes(), client, namespace, move || views.beside())
     })
 }
 

@@ -244,12 +244,6 @@ impl Server {
         }));
     }
 
-    /// Returns the serving certificate.
-    #[must_use]
-    pub fn serving_cert(&self) -> Arc<ServingCert> {
-        Arc::clone(&self.serving_cert)
-    }
-
     /// Returns the addresses of the webhook and ops listeners.
     ///
     /// # Errors

@@ -355,6 +355,7 @@ fn run_until_released(cluster: &TestCluster) -> Duration {
         tokio::spawn(firebreak::server::controller::ledger::run(
             Arc::new(store.clone()),
             Arc::new(view()),
+            None,
         ));
         // A failed list does not show that the ledgers are empty.
         while store.all().await.map_or(true, |it| !it.is_empty()) {

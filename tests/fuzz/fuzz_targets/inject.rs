@@ -26,7 +26,7 @@ static DEFAULTS: LazyLock<Defaults> =
 static UPDATE_DEFAULTS: LazyLock<Defaults> = LazyLock::new(|| {
     let all = DEFAULTS.all().iter().map(|one| {
         let mut spec = one.spec.clone();
-        spec.on_update = backup::spec::OnUpdate::Inject;
+        spec.on_update = firebreak::api::backup_defaults::OnUpdate::Inject;
         spec.allow_restart = true;
         let value = serde_json::json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults",
             "metadata": {"name": one.name}, "spec": spec});
@@ -133,7 +133,7 @@ fn check_input(data: &str, examples: &ManifestLookup) {
     let context = InjectionContext { schema: schema.as_ref(), around: &lookup, operators: &[] };
     let mut request = Request::create(object.clone(), User::named("engineer"));
     let created = check_injection(&request, &DEFAULTS, &context);
-    let _ = backup::unprotected(&object, &lookup);
+    let _ = backup::unprotected_reason(&object, &lookup);
     let _ = backup::offer(&object, &DEFAULTS, &context);
     let _ = backup::companions(&object, &DEFAULTS, &context);
     request.operation = Operation::Update;

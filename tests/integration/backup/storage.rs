@@ -17,7 +17,7 @@ fn spec(store: &S3Server) -> S3Spec {
 
 async fn run_probe(spec: &S3Spec, secret: &str) -> Result<(), BucketError> {
     let keys = S3Credentials { id: ID.to_owned(), secret: secret.to_owned() };
-    probe(spec, keys, "minio-backup").await
+    probe(spec, keys, "minio-backup", None).await
 }
 
 /// Returns the reason and message of a failed probe, and asserts that the message leaks no
@@ -43,7 +43,7 @@ async fn failed_probe_reports_a_reason() {
     assert_eq!(reason, "WriteRefused", "{message}");
     assert!(message.contains("SignatureDoesNotMatch"), "{message}");
     let unknown_keys = S3Credentials { id: "missing".to_owned(), secret: SECRET.to_owned() };
-    let error = probe(&spec(&store), unknown_keys, "minio-backup").await;
+    let error = probe(&spec(&store), unknown_keys, "minio-backup", None).await;
     let error = error.unwrap_err();
     assert_eq!(error.reason, "WriteRefused", "{}", error.message);
     assert!(error.message.contains("NotSignedUp"), "{}", error.message);

@@ -2,6 +2,7 @@
 
 use std::fs;
 
+use firebreak::model::assessment::Assessment;
 use serde_json::{Value, json};
 
 use crate::docs::report::assert_documented;
@@ -418,8 +419,10 @@ fn restore_into_a_scratch_database_leaves_the_source_alone() {
         assert_problem(&world, &[], None);
         let inventory = World::new(world).inventory();
         let sources = inventory.groups().filter(|(_, it)| it.name == "shop");
-        let busy: Vec<_> =
-            sources.filter_map(|(_, it)| Some(it.database.as_ref()?.busy.clone())).collect();
+        let busy: Vec<_> = sources
+            .filter_map(|(_, group)| Assessment::of(&inventory, group, NOW.parse().unwrap()))
+            .map(Assessment::operation)
+            .collect();
         assert_eq!(busy, [None]);
     }
 }

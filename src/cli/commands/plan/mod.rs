@@ -140,9 +140,10 @@ impl PlanArgs {
             if let Some(namespace) = &self.selected_namespace {
                 loaded.subjects.retain(|subject| subject.request.target.namespace == *namespace);
             }
-            offers.extend(loaded.inspect_databases_with(&rules, |query| {
-                offers::offer_with_stores(query, &overrides.stores)
-            })?);
+            offers.extend(
+                loaded
+                    .inspect_databases(&rules, |query| offers::offer(query, &overrides.stores))?,
+            );
         }
         let loaded = clusters.swap_remove(0).loaded;
         let flags = crate::cli::inputs::kubectl::ClusterFlags::of(&self.inputs.meant.live);
@@ -199,7 +200,7 @@ fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
 
 fn plan(source: SourceLocation, verdict: &Verdict, inventory: &Inventory, now: Timestamp) -> Plan {
     if let Some(assessment) = &verdict.assessment {
-        return report::plan_at(source, assessment, inventory, now);
+        return report::plan(source, assessment, inventory, now);
     }
     let problem = verdict.warnings.first();
     let problem = problem.map_or("unreadable", String::as_str);

@@ -82,17 +82,9 @@ impl DatabaseOffer {
     }
 }
 
-/// Returns the offer for a database, or `None` if the object is not a database.
-#[must_use]
-pub fn offer(query: &DatabaseQuery<'_>) -> Option<DatabaseOffer> {
-    offer_with_stores(query, &[])
-}
-
-/// Like [`offer`], with the stores that were given beside the BackupDefaults.
-pub(super) fn offer_with_stores(
-    query: &DatabaseQuery<'_>,
-    stores: &[Object],
-) -> Option<DatabaseOffer> {
+/// Returns the offer for a database, or `None` if the object is not a database. `stores` were given
+/// beside the BackupDefaults.
+pub(super) fn offer(query: &DatabaseQuery<'_>, stores: &[Object]) -> Option<DatabaseOffer> {
     let object = query.subject.request.object.as_ref()?;
     let cluster = WithStores::new(query.known.around, stores, &object.reference().namespace);
     let context = InjectionContext { around: &cluster, ..*query.known };

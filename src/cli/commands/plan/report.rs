@@ -116,12 +116,7 @@ impl PlanSummary {
 }
 
 /// Builds the plan for an object that was read and measured.
-#[must_use]
-pub fn plan(source: SourceLocation, assessment: &Assessment, inventory: &Inventory) -> Plan {
-    plan_at(source, assessment, inventory, Timestamp::now())
-}
-
-pub(super) fn plan_at(
+pub(super) fn plan(
     source: SourceLocation,
     assessment: &Assessment,
     inventory: &Inventory,

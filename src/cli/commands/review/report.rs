@@ -211,7 +211,8 @@ impl<'w> ReviewTerms<'w> {
     }
 }
 
-/// Like [`review`], for at least one cluster. A change that several of them share is reported once.
+/// Judges the objects of at least one cluster with both versions, and builds the report.
+/// A change that several of them share is reported once.
 /// Also returns the weakenings that the report does not count.
 pub(super) fn review_clusters<'w>(
     before: &PolicyVersion,

@@ -183,7 +183,7 @@ impl ChaosRow {
 }
 
 pub(crate) async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySet), String> {
-    let kinds = watch::read_with_profiles(client, &[], |_| true, ClusterCache::put).await;
+    let kinds = watch::read(client, &[], |_| true, ClusterCache::put).await;
     let mut cluster = ClusterCache::default();
     for watch::ListedKind { served, objects } in kinds.map_err(|error| error.to_string())? {
         match objects {

@@ -13,7 +13,6 @@ use super::requests::{self, WatchError};
 use super::served::ServedKind;
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
-use crate::cluster::k8s::retry::retrying_client;
 use crate::model::inventory::PROFILE;
 
 /// More than a replica sends, because a user waits for a command, and a slow API server delays each list.
@@ -35,21 +34,13 @@ pub struct ListedKind<T> {
 
 /// Lists every `wanted` kind that a verdict depends on, passing each object to `put` as soon as it
 /// is parsed. A list is either complete or an error. Never writes to the API server and never reads
-/// Secrets.
+/// Secrets. Throttled requests are retried only if `client` does that.
+///
+/// It also lists the custom resources of the `given` profiles, which are not in the cluster.
 ///
 /// # Errors
 /// Fails if API discovery fails.
 pub async fn read<T: Default>(
-    client: &Client,
-    wanted: impl Fn(&ServedKind) -> bool,
-    put: impl Fn(&mut T, Object),
-) -> anyhow::Result<Vec<ListedKind<T>>> {
-    read_with_profiles(&retrying_client(client.clone(), || ()), &[], wanted, put).await
-}
-
-/// Like [`read`], and also lists the custom resources of profiles that are not in the cluster.
-/// Throttled requests are retried only if `client` does that.
-pub(crate) async fn read_with_profiles<T: Default>(
     client: &Client,
     given: &[Object],
     wanted: impl Fn(&ServedKind) -> bool,

@@ -22,8 +22,8 @@ mod namespaced;
 
 pub use cache::policies;
 pub use health::{WatchState, WatchStatus};
-pub(crate) use list_once::read_with_profiles;
-pub use list_once::{ListedKind, read};
+pub use list_once::ListedKind;
+pub use list_once::read;
 pub(crate) use mirror::{Mirror, Objects};
 pub(crate) use namespaced::{TEAM_RESOURCES, namespaced_client};
 pub use served::ServedKind;

@@ -23,7 +23,8 @@ use super::context::LimitContext;
 use super::{Policy, Violation};
 
 /// Returns the names of the built-in limits, as written in policies.
-pub fn limit_names() -> impl Iterator<Item = &'static str> {
+#[cfg(test)]
+pub(super) fn limit_names() -> impl Iterator<Item = &'static str> {
     LIMITS.iter().map(|limit| limit.name)
 }
 

@@ -50,10 +50,10 @@ pub(crate) enum Unseen {
 
 /// A schedule that is meant to back up a database.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct BackupSchedule {
+pub struct BackupSchedule {
     /// A cron expression of five fields, or else as it was written.
-    pub(crate) cron: String,
-    pub(crate) time_zone: Option<String>,
+    pub cron: String,
+    pub time_zone: Option<String>,
     pub(crate) state: ScheduleState,
     /// Name of the CronJob that has it, if one does.
     pub(crate) cron_job: Option<String>,

@@ -11,10 +11,10 @@ use crate::operators::DatabaseOperator;
 
 /// A backup that its tool records as a success.
 #[derive(Debug, Clone, PartialEq)]
-pub(crate) struct RestorePoint {
+pub struct RestorePoint {
     /// Names the record, as in `Backup nightly`.
     pub(crate) name: String,
-    pub(crate) time: Timestamp,
+    pub time: Timestamp,
     pub(crate) source: BackupSource,
     /// The Backup object of the full backup that it builds on, if the deletion of that deletes its data.
     pub(crate) base: Option<String>,

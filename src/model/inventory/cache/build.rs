@@ -220,7 +220,6 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
             if let Some(database) = &mut group.database {
                 database.backup_facts.drills = drills;
                 database.backup_facts.compact();
-                database.fill_released_fields();
             }
             let members = group.members.clone();
             (group, members)

@@ -13,8 +13,7 @@ use crate::base::object::Object;
 use crate::model::inventory::cache::kinds::CLAIM;
 use crate::model::inventory::cache::store::Store;
 use crate::model::inventory::{
-    DatabaseData, FIRST_POLICY, Group, Inventory, Keeping, Labels, LastBackup, Origin, Owner,
-    SharedStr,
+    DatabaseData, FIRST_POLICY, Group, Inventory, Keeping, Labels, Origin, Owner, SharedStr,
 };
 
 /// The departed databases of each namespace.
@@ -48,7 +47,7 @@ impl Departed {
         let database = group.database.as_ref()?;
         let mut annotations = to_json(&group.annotations);
         annotations["firebreak.dev/database"] = json!(database.engine);
-        if let LastBackup::At(time) = database.backup {
+        if let Some(time) = database.last_backup_time() {
             annotations["firebreak.dev/last-backup-time"] = json!(time);
         }
         let volumes = data.volumes.iter().filter(|volume| volume.retained_as.is_none());

@@ -36,20 +36,11 @@ pub struct BucketError {
     pub message: String,
 }
 
-/// Writes an object to a bucket and deletes it.
+/// Writes an object to a bucket and deletes it. `ca` is a PEM bundle to trust in place of the public CAs.
 ///
 /// # Errors
 /// Fails if the spec is invalid, or if a request gets no response or is rejected.
 pub async fn probe(
-    spec: &S3Spec,
-    credentials: S3Credentials,
-    name: &str,
-) -> Result<(), BucketError> {
-    probe_trusting(spec, credentials, name, None).await
-}
-
-/// Like [`probe`], with a PEM bundle to trust in place of the public CAs.
-pub(super) async fn probe_trusting(
     spec: &S3Spec,
     credentials: S3Credentials,
     name: &str,

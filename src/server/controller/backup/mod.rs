@@ -15,6 +15,4 @@ mod storage;
 mod reconcile;
 
 pub use bucket::{BucketError, S3Credentials, probe};
-pub use reconcile::run;
-pub use storage::verify;
-pub(crate) use {reconcile::run_on, storage::verify_on};
+pub(crate) use {reconcile::run, storage::verify};

@@ -43,12 +43,7 @@ const QUERY_BUDGET: Duration = Duration::from_secs(10);
 const PACE: Pace = Pace::new("backups", Duration::from_secs(5));
 
 /// Runs the backup controller until cancelled.
-pub async fn run(client: Client, injector: Arc<Injector>, cache: impl Fn() -> Arc<BackupCache>) {
-    run_on(Changes::default(), client, injector, Arc::default(), cache).await;
-}
-
-/// Like [`run`], with notifications of changes to the cache.
-pub(crate) async fn run_on(
+pub(crate) async fn run(
     changes: Changes,
     client: Client,
     injector: Arc<Injector>,

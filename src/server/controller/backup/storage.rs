@@ -13,7 +13,7 @@ use jiff::{SignedDuration, Timestamp};
 use kube::Client;
 use serde_json::json;
 
-use super::bucket::{BucketError, S3Credentials, probe_trusting};
+use super::bucket::{BucketError, S3Credentials, probe};
 use super::credentials::{StorageKeys, read_keys, selected_namespaces};
 use super::reconcile::CacheVersion;
 use crate::api::backup_defaults::BackupDefaultsStatus;
@@ -42,12 +42,7 @@ const RETRY_DELAY: SignedDuration = SignedDuration::from_mins(5);
 const MAX_CREDENTIALS: usize = 3;
 
 /// Verifies storage whenever it is due, until cancelled.
-pub async fn verify(client: Client, namespace: String, cache: impl Fn() -> Arc<BackupCache>) {
-    verify_on(Changes::default(), client, namespace, cache).await;
-}
-
-/// Like [`verify`], with notifications of changes to the cache.
-pub(crate) async fn verify_on(
+pub(crate) async fn verify(
     changes: Changes,
     client: Client,
     namespace: String,
@@ -179,7 +174,7 @@ async fn probe_storage(
         let secret = format!("Secret {namespace}/{name}");
         let credentials = S3Credentials { id: keys.id, secret: keys.secret };
         let ca = keys.ca.as_deref();
-        let Err(error) = probe_trusting(&storage.s3, credentials, &storage.name, ca).await else {
+        let Err(error) = probe(&storage.s3, credentials, &storage.name, ca).await else {
             return Ok(secret);
         };
         // A test object that stays in the bucket must delay the next test.

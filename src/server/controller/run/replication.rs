@@ -41,7 +41,7 @@ impl Scheduler {
         }
         let run = run_database(loaded, database, subject);
         let answered = members_read_in_preflight(&loaded.run.status);
-        let Some(health) = self.prober.resume_replication(&run, &answered) else {
+        let Some(health) = self.prober.replication(&run, &answered) else {
             return;
         };
         // The lower bound of the recovery time must not be later than the sample that failed.

@@ -8,6 +8,7 @@ use std::time::Duration;
 use firebreak::base::object::Object;
 use firebreak::cli::inputs::examples::now;
 use firebreak::cluster::k8s::client::{ClientOptions, ConfigSource, connect};
+use firebreak::cluster::k8s::retry::retrying_client;
 use firebreak::cluster::k8s::view::{View, ViewSource as _};
 use firebreak::cluster::k8s::watch::{
     ServedKind, Watch, WatchSettings, WatchState, WatchStatus, read,
@@ -800,7 +801,7 @@ async fn partial_group_discovery_retains_the_discovered_kinds() {
     wait_until_ready(&watch).await;
     let is_policy = |it: &ServedKind| it.kind == "BlastRadiusPolicy";
     let count = |count: &mut usize, _: Object| *count += 1;
-    let listed = read(&fake.client(), is_policy, count).await.unwrap();
+    let listed = read(&retrying_client(fake.client(), || ()), &[], is_policy, count).await.unwrap();
     let counts: Vec<Result<usize, String>> = listed.into_iter().map(|it| it.objects).collect();
     assert_eq!(counts, [Ok(1)]);
     repair_discovery(&fake, "firebreak.dev");

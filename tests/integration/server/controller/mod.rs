@@ -864,7 +864,7 @@ async fn reservation_is_held_until_pods_recover_or_workload_is_gone() {
         };
         let ledgers = Arc::new(KubeLedgerStore::new(cluster.client(), "firebreak"));
         tokio::select! {
-            () = run(ledgers, Arc::new(cluster.clone())) => {}
+            () = run(ledgers, Arc::new(cluster.clone()), None) => {}
             () = scenario => {}
         }
     }

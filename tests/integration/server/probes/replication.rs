@@ -71,13 +71,16 @@ impl Monitored {
     }
 
     fn health(&self) -> Option<ReplicationHealth> {
-        self.prober.replication(&RunDatabase {
-            uid: "0b5c",
-            namespace: "shop",
-            spec: &self.spec,
-            engine: self.engine,
-            subject: &self.subject,
-        })
+        self.prober.replication(
+            &RunDatabase {
+                uid: "0b5c",
+                namespace: "shop",
+                spec: &self.spec,
+                engine: self.engine,
+                subject: &self.subject,
+            },
+            &[],
+        )
     }
 
     /// Waits for a complete result that satisfies the predicate.

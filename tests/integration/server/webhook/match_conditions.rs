@@ -198,7 +198,8 @@ pub(crate) fn condition_holds(expression: &str, request: &Request, description: 
         RuleInputs::for_request(request, &inventory, now, Err(unknown.clone()), Err(unknown));
     // Only the API server has an authorizer. Here, only the default ServiceAccounts of the chaos
     // tools may delete pods.
-    let is_authorized = Accounts::BUILT_IN.is_tool(&request.user).to_string();
+    let is_authorized =
+        chaos::TOOLS.iter().any(|(name, ..)| *name == request.user.name).to_string();
     let check = "authorizer.group('').resource('pods').check('delete').allowed()";
     match compile(&expression.replace(check, &is_authorized)).evaluate(&facts) {
         Ok(Value::Bool(truth)) => truth,

@@ -400,7 +400,7 @@ async fn clock_skew_between_replicas_does_not_affect_the_limit() {
 
 /// Runs the ledger controller against `view` for the given time.
 async fn reconcile_for(store: &Arc<MemoryStore>, view: View, time: Duration) {
-    let controller = run(store.clone(), Arc::new(view));
+    let controller = run(store.clone(), Arc::new(view), None);
     assert!(tokio::time::timeout(time, controller).await.is_err());
 }
 

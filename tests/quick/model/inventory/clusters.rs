@@ -2,11 +2,10 @@
 
 use firebreak::base::object::Object;
 use firebreak::chaos::{Mode, NodeQuery, NodeTarget};
-use firebreak::model::inventory::{
-    Database, Group, Inventory, LastBackup, Origin, PodId, Quorum, SelectionTime, Writer,
-};
+use firebreak::model::inventory::{Group, Inventory, Origin, PodId, Quorum, SelectionTime, Writer};
 use serde_json::{Value, json};
 
+use super::assessed::{AssessedDatabase, LastBackup};
 use crate::support::examples::example_objects;
 use crate::support::objects::to_objects;
 use crate::support::world::World;
@@ -25,8 +24,8 @@ fn group_names(inventory: &Inventory) -> Vec<String> {
     inventory.groups().map(|(_, group)| group.to_string()).collect()
 }
 
-pub(crate) fn database<'i>(inventory: &'i Inventory, name: &str) -> &'i Database {
-    group(inventory, name).database.as_ref().unwrap_or_else(|| panic!("{name} is not a database"))
+pub(crate) fn database(inventory: &Inventory, name: &str) -> AssessedDatabase {
+    AssessedDatabase::new(inventory, group(inventory, name))
 }
 
 pub(crate) fn names<'i>(inventory: &'i Inventory, pods: &[PodId]) -> Vec<&'i str> {

@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use firebreak::model::inventory::{Database, Inventory, LastBackup, Quorum, Writer};
+use firebreak::model::inventory::{Database, Inventory, Quorum, Writer};
 use serde_json::{Value, json};
 
+use super::assessed::{AssessedDatabase, LastBackup};
 use crate::model::inventory::clusters::{backup_at, database, group, names, writers};
 use crate::support::world::World;
 
@@ -27,7 +28,7 @@ fn set(object: &mut Value, values: &Value) {
 }
 
 /// Returns the database for a recorded cluster `pg` with these overrides.
-fn recorded_database(overrides: &Value) -> Database {
+fn recorded_database(overrides: &Value) -> AssessedDatabase {
     let expanded = World::new([cluster(&json!({}))]).declared_inventory();
     let pods = expanded.pods().map(|(_, pod)| {
         let labels: BTreeMap<&str, &str> = pod.labels.iter().collect();
@@ -51,7 +52,7 @@ fn cnpg_cluster_is_unhealthy_unless_every_check_passes() {
     let unhealthy = |field: &str, value: Value| {
         let mut overrides = json!({"status": healthy});
         overrides[field] = value;
-        recorded_database(&overrides).unhealthy.unwrap()
+        recorded_database(&overrides).unhealthy.clone().unwrap()
     };
     for (field, value, reason) in [
         ("status", Value::Null, "it has no status yet"),
@@ -285,7 +286,7 @@ fn database_scaled_to_zero_is_paused() {
 
 /// Returns the inventory and the database for the three-member XtraDB cluster `c1` behind HAProxy.
 /// The cluster is ready, except for `overrides`. `related` is added to the inventory.
-fn xtradb(overrides: &Value, related: Vec<Value>) -> (Inventory, Database) {
+fn xtradb(overrides: &Value, related: Vec<Value>) -> (Inventory, AssessedDatabase) {
     let mut object = json!({
         "apiVersion": "pxc.percona.com/v1", "kind": "PerconaXtraDBCluster",
         "metadata": {"name": "c1", "namespace": "db", "generation": 2},
@@ -328,7 +329,7 @@ fn without_member_0_only_the_scheduler_of_proxysql_writes_to_the_next_member() {
 
 #[test]
 fn xtradb_cluster_is_healthy_once_its_generation_is_observed() {
-    let unhealthy = |overrides: &Value| xtradb(overrides, vec![]).1.unhealthy;
+    let unhealthy = |overrides: &Value| xtradb(overrides, vec![]).1.unhealthy.clone();
     assert_eq!(unhealthy(&json!({})), None);
     let behind = Some("its operator has not observed the current generation yet".to_owned());
     assert_eq!(unhealthy(&json!({"metadata/generation": 3})), behind);

@@ -2,9 +2,10 @@
 //! malformed ones.
 
 use firebreak::base::object::Object;
-use firebreak::model::inventory::{Database, Inventory, Origin, Quorum, Writer};
+use firebreak::model::inventory::{Inventory, Origin, Quorum, Writer};
 use serde_json::{Value, json};
 
+use super::assessed::AssessedDatabase;
 use crate::model::inventory::clusters::{database, group, names, writers};
 use crate::support::objects::to_objects;
 use crate::support::world::World;
@@ -27,7 +28,7 @@ fn sizes(inventory: &Inventory) -> Vec<String> {
     groups.map(|(_, group)| size(group)).collect()
 }
 
-fn infer_database(resource: Value, name: &str) -> (Inventory, Database) {
+fn infer_database(resource: Value, name: &str) -> (Inventory, AssessedDatabase) {
     let inventory = World::new([resource]).declared_inventory();
     let found = database(&inventory, name).clone();
     (inventory, found)

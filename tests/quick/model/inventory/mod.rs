@@ -1,5 +1,6 @@
 //! The inventory: cluster state, databases and live chaos.
 
+mod assessed;
 pub(crate) mod clusters;
 pub(crate) mod databases;
 pub(crate) mod databases_mysql;

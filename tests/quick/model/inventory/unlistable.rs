@@ -7,9 +7,10 @@ use firebreak::chaos;
 use firebreak::cli::inputs::examples;
 use firebreak::guard::judge::{Decision, judge};
 use firebreak::guard::policy::{PolicySet, Reason};
-use firebreak::model::inventory::{Inventory, LastBackup, watched_kinds};
+use firebreak::model::inventory::{Inventory, watched_kinds};
 use serde_json::{Value, json};
 
+use super::assessed::{AssessedDatabase, LastBackup};
 use crate::support::examples::{default_policies, example_objects};
 use crate::support::objects::blast_radius_policy;
 use crate::support::world::{LIST_ERROR, World, policy_with_limits, with_unlistable};
@@ -123,7 +124,7 @@ fn unlistable_backup_kind_makes_backup_unknown_and_database_busy() {
     let database = |inventory: &Inventory, kind: &str| {
         let mut groups = inventory.groups().map(|it| it.1);
         let found = groups.find(|it| it.kind == kind).unwrap();
-        found.database.clone().unwrap()
+        AssessedDatabase::new(inventory, found)
     };
     let pxc = "PerconaXtraDBCluster";
     assert!(matches!(database(&known, pxc).backup, LastBackup::At(_)));
