@@ -248,6 +248,18 @@ async fn forbidden_list_is_reported_and_fails_closed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn snapshot_fails_only_while_a_list_fails() {
+    let cluster = LiveCluster::start(FakeApi::new(&World::example())).await;
+
+    let outage =
+        cluster.on(|request| request.is_for("nodes"), Action::fail(500, "etcd is unavailable"));
+    assert_output(&cluster.run(&["snapshot"]), 2, &["etcd is unavailable"]);
+
+    outage.remove();
+    assert_output(&cluster.run(&["snapshot"]), 0, &["kind: Node"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn audit_fails_if_a_chaos_kind_cannot_be_listed() {
     let cluster = start_cluster(&ledger_objects()).await;
     cluster.install_crd("chaos-mesh.org/v1alpha1", "PodChaos");
