@@ -272,21 +272,21 @@ mod tests {
         release.schemas.remove("ExperimentSuite");
         release.profiles.retain(|name| name != "vault" && name != "FoundationDBCluster");
 
-        let limits = "/spec/properties/limits/properties";
-        let pending = "/status/properties/pending/items/properties";
         #[rustfmt::skip]
-        let edits = [
-            (POLICY, "/spec/properties".to_owned(), json!({"onBreach": null})),
-            (POLICY, "/spec/properties/protects/properties".to_owned(), json!({"namespaces": {"type": "object"}})),
-            (POLICY, limits.to_owned(), json!({"database": {"properties": {"writeStalls": null}}})),
-            (POLICY, limits.to_owned(), json!({"maxDurations": {"additionalProperties": {"pattern": "^[0-9]+h$"}}})),
-            (STOP, "/spec".to_owned(), json!({"required": ["reason"]})),
-            ("NotificationRoute", pending.to_owned(), json!({"event": {"enum": ["Breach"]}})),
+        let replacements = [
+            (POLICY, "/spec/properties/protects/properties/namespaces", json!({"type": "object"})),
+            (POLICY, "/spec/properties/limits/properties/database/properties", json!({"quorum": {}})),
+            (POLICY, "/spec/properties/limits/properties/maxDurations/additionalProperties", json!({"pattern": "^[0-9]+h$"})),
+            (STOP, "/spec", json!({"required": ["reason"]})),
+            ("NotificationRoute", "/status/properties/pending/items/properties/event", json!({"enum": ["Breach"]})),
         ];
-        for (kind, pointer, patch) in edits {
+        for (kind, pointer, schema) in replacements {
             let fields = &mut release.schemas.get_mut(kind).unwrap()["properties"];
-            json_patch::merge(fields.pointer_mut(&pointer).unwrap(), &patch);
+            *fields.pointer_mut(pointer).unwrap() = schema;
         }
+
+        let spec = &mut release.schemas.get_mut(POLICY).unwrap()["properties"]["spec"];
+        spec["properties"].as_object_mut().unwrap().remove("onBreach");
         release
     }
 
