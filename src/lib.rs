@@ -6,8 +6,6 @@
 //! Each directory uses only those that are declared before it. `docs/development/architecture.md`
 //! describes them.
 
-#![allow(unreachable_pub, missing_docs, reason = "until the visibility of each item is narrowed")]
-
 // The core: no I/O and no clock.
 pub mod base;
 pub mod cel;
@@ -18,7 +16,7 @@ pub mod guard;
 pub mod backup;
 pub mod run;
 mod risk;
-pub mod admit;
+mod admit;
 mod operators;
 
 // The shell: the cluster and the network.

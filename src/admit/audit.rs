@@ -19,30 +19,30 @@ use crate::{backup, chaos};
 
 /// Inputs for judging existing objects.
 #[derive(Debug, Clone, Copy)]
-pub struct AuditContext<'a> {
+pub(crate) struct AuditContext<'a> {
     /// Inventory of the cluster.
-    pub inventory: &'a Inventory,
+    pub(crate) inventory: &'a Inventory,
     /// Policies and exemptions to evaluate.
-    pub policies: &'a PolicySet,
+    pub(crate) policies: &'a PolicySet,
     /// ServiceAccount that creates the runs of sanctioned experiments.
-    pub account: &'a str,
+    pub(crate) account: &'a str,
     /// Time of the evaluation.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
 }
 
 /// Outcome of judging one existing object.
 #[derive(Debug, Clone)]
-pub struct AuditVerdict {
+pub(crate) struct AuditVerdict {
     /// The verdict.
-    pub verdict: Verdict,
+    pub(crate) verdict: Verdict,
     /// Names of the policies that applied to the object.
-    pub asked: BTreeSet<String>,
+    pub(crate) asked: BTreeSet<String>,
 }
 
 /// Selects the chaos objects that may still inject, and the objects suspected of injecting. Leaves
 /// out those created by another selected object or by an ExperimentRun, because their parent is
 /// judged instead.
-pub fn select_chaos<T>(
+pub(crate) fn select_chaos<T>(
     objects: impl Iterator<Item = T>,
     as_object: impl Fn(&T) -> &Object,
     inventory: &Inventory,
@@ -61,14 +61,14 @@ pub fn select_chaos<T>(
 /// Whether a sanctioned experiment has an open run, during which its database is not in its usual
 /// state.
 #[must_use]
-pub fn has_open_run(experiment: &Object) -> bool {
+pub(crate) fn has_open_run(experiment: &Object) -> bool {
     let active = experiment.at(&["status", "active"]);
     active.and_then(serde_json::Value::as_array).is_some_and(|it| !it.is_empty())
 }
 
 /// Whether the object is a kind of database to which backup defaults can be added.
 #[must_use]
-pub fn is_database(object: &Object) -> bool {
+pub(crate) fn is_database(object: &Object) -> bool {
     backup::kinds().any(|it| object.is(it.group, it.kind))
 }
 
@@ -76,7 +76,7 @@ impl AuditContext<'_> {
     /// Judges an object as if `user` created it. The creator of most objects is unknown, so
     /// `AccountDenied` violations are dropped if `user` has neither a name nor groups.
     #[must_use]
-    pub fn judge(self, object: &Object, user: &User) -> AuditVerdict {
+    pub(crate) fn judge(self, object: &Object, user: &User) -> AuditVerdict {
         let (Ruling { verdict, .. }, asked) = self.ruling(object, user);
         AuditVerdict { verdict, asked }
     }

@@ -262,6 +262,6 @@ pub(crate) const DEFAULT_NAMESPACE: &str = "firebreak";
 
 /// Returns the user name of firebreak's own ServiceAccount in `namespace`.
 #[must_use]
-pub fn account(namespace: &str) -> String {
+pub(crate) fn account(namespace: &str) -> String {
     format!("system:serviceaccount:{namespace}:firebreak")
 }

@@ -36,12 +36,12 @@ pub(super) fn holds_at_run_time(violation: &Violation, sanctioned: &CompiledExpe
 
 /// Policy verdicts on the possible runs of an experiment.
 #[derive(Debug, Default)]
-pub struct PolicyPreview {
+pub(crate) struct PolicyPreview {
     /// Violations of any possible run, except those that depend only on the time, or on a backup that
     /// the run takes itself.
-    pub violations: Vec<Violation>,
+    pub(crate) violations: Vec<Violation>,
     /// Names of the policies that would apply.
-    pub asked: BTreeSet<String>,
+    pub(crate) asked: BTreeSet<String>,
 }
 
 /// Inputs for judging the runs of an experiment.
@@ -58,7 +58,7 @@ pub(super) struct PreviewContext<'a> {
 ///
 /// # Errors
 /// Returns a message if the experiment has no eligible target, or its targets cannot be determined.
-pub fn preview_policies(
+pub(crate) fn preview_policies(
     sanctioned: &CompiledExperiment,
     user: &str,
     inventory: &Inventory,

@@ -15,7 +15,7 @@ use crate::run::target;
 ///
 /// # Errors
 /// Fails if the target is not in the cluster or the inventory is unavailable.
-pub fn closed_windows(
+pub(crate) fn closed_windows(
     sanctioned: &CompiledExperiment,
     account: &str,
     inventory: &Inventory,

@@ -40,7 +40,7 @@ pub(crate) const OPT_OUT_ANNOTATION: &str = "firebreak.dev/backup-defaults";
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub struct BackupDefaultsSpec {
     /// Selects the databases that these defaults apply to.
-    pub applies_to: AppliesTo,
+    pub(crate) applies_to: AppliesTo,
     /// Whether backups are also added when an existing database without backups is updated.
     /// Defaults to `Never`: only databases that are created after these defaults get them, on
     /// creation or, if that fails, with a later update.
@@ -51,56 +51,56 @@ pub struct BackupDefaultsSpec {
     #[serde(default)]
     pub allow_restart: bool,
     /// Storage that backups are written to.
-    pub storage: StorageSpec,
+    pub(crate) storage: StorageSpec,
     /// Action to take if the storage Secret does not exist or lacks a key. Defaults to `Skip`.
     #[serde(default)]
-    pub missing_secret: MissingSecret,
+    pub(crate) missing_secret: MissingSecret,
     /// Log archiving for point-in-time recovery. Disabled if unset.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub point_in_time: Option<PointInTime>,
+    pub(crate) point_in_time: Option<PointInTime>,
     /// Backup schedules, each with the number of backups to keep.
     #[schemars(length(min = 1, max = 16))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
-    pub schedules: Vec<ScheduleSpec>,
+    pub(crate) schedules: Vec<ScheduleSpec>,
     /// Maximum number of minutes by which a schedule is shifted within its hour, so that backups do
     /// not all start at once. The shift is derived from the namespace and name of the database.
     #[serde(default)]
     #[schemars(range(max = 59))]
-    pub jitter_minutes: u32,
+    pub(crate) jitter_minutes: u32,
     /// How far back a database can be restored, such as `30d`, `8w` or `12m`. Used for operators
     /// that retain backups by a single time window instead of by count. Defaults to the age of the
     /// oldest backup that the schedules keep.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 16), regex(pattern = r"^[1-9][0-9]*[dwm]$"))]
-    pub recovery_window: Option<String>,
+    pub(crate) recovery_window: Option<String>,
     /// Backup images, keyed by database kind and then by server release, such as `8.4`. Use the
     /// full server image as the key if its tag contains no release, or `*` to match any server. A
     /// key such as `1.17/8.0` applies to one operator release. For Percona's MongoDB and PostgreSQL
     /// operators, the key is the operator release.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub images: BTreeMap<String, BTreeMap<String, String>>,
+    pub(crate) images: BTreeMap<String, BTreeMap<String, String>>,
     /// Additional fields for the operator's backup section that have no equivalent in this API,
     /// keyed by database kind. They are copied verbatim.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     #[schemars(schema_with = "verbatim")]
-    pub overrides: BTreeMap<String, Map<String, Value>>,
+    pub(crate) overrides: BTreeMap<String, Map<String, Value>>,
 }
 
 /// Selects the databases that BackupDefaults apply to.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct AppliesTo {
+pub(crate) struct AppliesTo {
     /// Namespaces of the databases: a list of names, or a label selector. Defaults to all namespaces.
     /// Databases and namespaces with the annotation `firebreak.dev/backup-defaults: ignore` are
     /// skipped.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(deserialize_with = "namespaces::deserialize")]
     #[schemars(schema_with = "namespaces::schema")]
-    pub namespaces: Option<Selector>,
+    pub(crate) namespaces: Option<Selector>,
     /// Database kinds, such as `PerconaXtraDBCluster` or, with the API group,
     /// `Cluster.postgresql.cnpg.io`. `*` matches every supported kind.
     #[schemars(length(min = 1, max = 64))]
-    pub databases: Vec<String>,
+    pub(crate) databases: Vec<String>,
 }
 
 /// Whether backups are added when a database without backups is updated.
@@ -116,7 +116,7 @@ pub enum OnUpdate {
 
 /// Action to take if the storage Secret does not exist or lacks a key.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum MissingSecret {
+pub(crate) enum MissingSecret {
     /// Add nothing, and return a warning.
     #[default]
     Skip,
@@ -127,23 +127,23 @@ pub enum MissingSecret {
 /// Storage that backups are written to.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct StorageSpec {
+pub(crate) struct StorageSpec {
     /// Name of the storage in the database's spec. For operators that use ObjectStores, the name of
     /// the ObjectStore.
     #[schemars(length(min = 1, max = 48), regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
-    pub name: String,
+    pub(crate) name: String,
     /// S3-compatible bucket.
-    pub s3: S3Spec,
+    pub(crate) s3: S3Spec,
     /// Prefix of the last segment of new backup paths, which is unique to each database. The
     /// annotation `firebreak.dev/backup-epoch` on a database overrides it for that database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 32), regex(pattern = r"^[A-Za-z0-9][A-Za-z0-9_.-]*$"))]
-    pub epoch: Option<String>,
+    pub(crate) epoch: Option<String>,
     /// For Percona's MySQL and MongoDB operators: whether the data of a backup is deleted from the
     /// bucket with its Backup object, be it by retention, by hand or with the namespace. Defaults
     /// to false, so the bucket needs a lifecycle rule.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub delete_data: Option<bool>,
+    pub(crate) delete_data: Option<bool>,
 }
 
 /// An S3-compatible bucket.
@@ -183,28 +183,28 @@ pub struct S3Spec {
 /// Log archiving for point-in-time recovery.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct PointInTime {
+pub(crate) struct PointInTime {
     /// Whether logs are archived.
-    pub enabled: bool,
+    pub(crate) enabled: bool,
     /// Interval between log uploads. Defaults to the operator's own default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub interval: Option<DurationString>,
+    pub(crate) interval: Option<DurationString>,
 }
 
 /// A backup schedule and the number of backups to keep.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct ScheduleSpec {
+pub(crate) struct ScheduleSpec {
     /// Name of the schedule.
     #[schemars(length(min = 1, max = 32), regex(pattern = r"^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
-    pub name: String,
+    pub(crate) name: String,
     /// Five-field cron expression, or a descriptor such as `@daily`. Evaluated in the time zone of
     /// the operator, usually UTC.
     #[schemars(length(min = 1, max = 128))]
-    pub schedule: String,
+    pub(crate) schedule: String,
     /// Number of backups to keep for this schedule.
     #[schemars(range(min = 1, max = 1000))]
-    pub keep: u32,
+    pub(crate) keep: u32,
 }
 
 /// Observed state of BackupDefaults.
@@ -213,32 +213,32 @@ pub struct ScheduleSpec {
 pub struct BackupDefaultsStatus {
     /// Generation that the conditions refer to.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub observed_generation: Option<i64>,
+    pub(crate) observed_generation: Option<i64>,
     /// Number of databases that have backups from these defaults.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub injected: Option<u32>,
+    pub(crate) injected: Option<u32>,
     /// Databases that match these defaults but have no backups.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub unprotected: Vec<UnprotectedSpec>,
+    pub(crate) unprotected: Vec<UnprotectedSpec>,
     /// `Ready` reports whether the defaults are valid. `PrerequisitesMet` lists everything that
     /// keeps them from adding backups. `StorageReachable` reports whether a test object could be
     /// written to the storage and deleted.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub conditions: Vec<Condition>,
+    pub(crate) conditions: Vec<Condition>,
 }
 
 /// A database without backups.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct UnprotectedSpec {
+pub(crate) struct UnprotectedSpec {
     /// Kind of the database.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Namespace of the database.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the database.
-    pub name: String,
+    pub(crate) name: String,
     /// Reason why the database has no backups.
-    pub reason: String,
+    pub(crate) reason: String,
 }
 
 fn verbatim(_: &mut SchemaGenerator) -> Schema {
@@ -251,6 +251,6 @@ fn verbatim(_: &mut SchemaGenerator) -> Schema {
 
 /// Returns the CRD of BackupDefaults.
 #[must_use]
-pub fn crd() -> CustomResourceDefinition {
+pub(crate) fn crd() -> CustomResourceDefinition {
     super::crds::tidied(BackupDefaults::crd())
 }

@@ -65,13 +65,13 @@ pub(crate) fn spec_schema(kind: &str) -> Option<&'static Value> {
 
 /// Returns the CRDs of BlastRadiusPolicy and Exemption.
 #[must_use]
-pub fn crds() -> Vec<CustomResourceDefinition> {
+pub(crate) fn crds() -> Vec<CustomResourceDefinition> {
     vec![tidied(BlastRadiusPolicy::crd()), tidied(Exemption::crd())]
 }
 
 /// Returns the CRD without the schema generator's annotations that Kubernetes does not use.
 #[must_use]
-pub fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
+pub(crate) fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
     let (key, wave) = crate::base::gitops::SYNC_WAVE;
     crd.metadata.annotations.get_or_insert_default().insert(key.to_owned(), wave.to_owned());
     for version in &mut crd.spec.versions {

@@ -26,11 +26,11 @@ use serde_json::Value;
 #[serde(rename_all = "camelCase")]
 pub struct BlastLedgerSpec {
     /// The database or workload that this ledger covers, such as `StatefulSet payments/ledger`.
-    pub of: String,
+    pub(crate) of: String,
     /// Number of healthy pods before the first reservation. The reservation of a finished
     /// experiment is released once this many are healthy again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub healthy: Option<u32>,
+    pub(crate) healthy: Option<u32>,
     /// Current reservations, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub reservations: Vec<ReservationSpec>,
@@ -44,16 +44,16 @@ pub struct ReservationSpec {
     pub holder: HolderSpec,
     /// `Tentative`: admitted but not yet observed in the cluster. `Confirmed`: observed.
     /// `Releasing`: finished or deleted, but its victims have not all recovered.
-    pub state: ReservationState,
+    pub(crate) state: ReservationState,
     /// Time of admission (RFC 3339), by the clock of the replica that admitted the object.
     /// Informational: expiry does not depend on it.
-    pub since: String,
+    pub(crate) since: String,
     /// Pods that the experiment may hit in the worst case, as `namespace/name`. Informational.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub pods: Vec<String>,
+    pub(crate) pods: Vec<String>,
     /// The chaos object as it was admitted, without its status. The worst case is computed from it.
     #[schemars(schema_with = "chaos_object_schema")]
-    pub object: Value,
+    pub(crate) object: Value,
 }
 
 /// Reference to a chaos object.
@@ -61,17 +61,17 @@ pub struct ReservationSpec {
 #[serde(rename_all = "camelCase")]
 pub struct HolderSpec {
     /// API version, including the group.
-    pub api_version: String,
+    pub(crate) api_version: String,
     /// Kind of the object.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Namespace of the object; empty for cluster-scoped kinds.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the object.
     pub name: String,
     /// UID of the object, if the API server provided one.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub uid: String,
+    pub(crate) uid: String,
 }
 
 /// Lifecycle state of a reservation.

@@ -1,7 +1,7 @@
 //! The types of firebreak's custom resources. Everything that is serialized here is stable API.
 
 pub(crate) mod reason_traits;
-pub mod reason;
+pub(crate) mod reason;
 pub mod common;
 pub mod policy;
 pub mod profile;
@@ -12,7 +12,7 @@ pub mod experiment;
 pub mod stop;
 pub mod history;
 pub mod notification;
-pub mod crds;
+pub(crate) mod crds;
 
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::CustomResourceDefinition;
 use kube::CustomResourceExt as _;

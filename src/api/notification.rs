@@ -35,40 +35,40 @@ use crate::api::experiment::status::RunOutcome;
 #[schemars(transform = add_backup_max_age)]
 pub struct NotificationRouteSpec {
     /// Format of the requests: `Slack` or `CloudEvents`.
-    pub format: NotificationFormat,
+    pub(crate) format: NotificationFormat,
     /// The receiver's URL.
-    pub url: SecretKeySpec,
+    pub(crate) url: SecretKeySpec,
     /// Key with which CloudEvents are signed: at least 24 random bytes in base64, optionally after
     /// `whsec_`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub signing_key: Option<SecretKeySpec>,
+    pub(crate) signing_key: Option<SecretKeySpec>,
     /// PEM bundle of the CAs to trust. Defaults to the public CAs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub ca: Option<SecretKeySpec>,
+    pub(crate) ca: Option<SecretKeySpec>,
     /// Events to send. Defaults to all except `ExemptionCreated`, `StopReleased` and `RiskFound`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
-    pub events: Vec<NotificationEvent>,
+    pub(crate) events: Vec<NotificationEvent>,
     /// Outcomes for which `RunFinished` is sent. Defaults to all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
-    pub outcomes: Vec<RunOutcome>,
+    pub(crate) outcomes: Vec<RunOutcome>,
     /// Names of the namespaces whose events to send. Defaults to all. Events that are not limited to
     /// some namespaces are always sent.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 1024))]
-    pub namespaces: Vec<String>,
+    pub(crate) namespaces: Vec<String>,
     /// Age of a database's latest backup at which `BackupStale` is sent. Defaults to `26h`, or to two
     /// hours more than the longest interval of a less frequent schedule.
     #[serde(default, alias = "backupMaxAge", skip_serializing_if = "Option::is_none")]
-    pub max_backup_age: Option<DurationString>,
+    pub(crate) max_backup_age: Option<DurationString>,
     /// Time before the end of an Exemption at which `ExemptionExpiring` is sent. Defaults to `24h`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub exemption_notice: Option<DurationString>,
+    pub(crate) exemption_notice: Option<DurationString>,
     /// Name of this cluster, for receivers that serve several.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63), regex(pattern = r"^[A-Za-z0-9._-]+$"))]
-    pub cluster: Option<String>,
+    pub(crate) cluster: Option<String>,
 }
 
 /// Stored routes may have the field under this name, which the API server would otherwise drop.
@@ -82,7 +82,7 @@ fn add_backup_max_age(schema: &mut schemars::Schema) {
 
 /// Format of a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum NotificationFormat {
+pub(crate) enum NotificationFormat {
     /// A message for an incoming webhook of Slack or a compatible service.
     Slack,
     /// A CloudEvent in structured mode, signed according to Standard Webhooks.
@@ -92,19 +92,19 @@ pub enum NotificationFormat {
 /// A key of a Secret in firebreak's namespace.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct SecretKeySpec {
+pub(crate) struct SecretKeySpec {
     /// Name of the Secret. Defaults to `firebreak-notifications`, which firebreak may read.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253), regex(pattern = r"^[a-z0-9][a-z0-9.-]*$"))]
-    pub secret: Option<String>,
+    pub(crate) secret: Option<String>,
     /// The key.
     #[schemars(length(min = 1, max = 253))]
-    pub key: String,
+    pub(crate) key: String,
 }
 
 /// Type of a notification.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum NotificationEvent {
+pub(crate) enum NotificationEvent {
     /// A run has finished.
     RunFinished,
     /// A run or an experiment waits for approval.
@@ -162,62 +162,62 @@ impl NotificationEvent {
 pub struct NotificationRouteStatus {
     /// Notifications that are not delivered yet, oldest first. At most 100 are listed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub pending: Vec<Notification>,
+    pub(crate) pending: Vec<Notification>,
     /// IDs of the current events that have been queued, so that none is sent again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub queued: Vec<String>,
+    pub(crate) queued: Vec<String>,
     /// Time of the last delivery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub delivered_at: Option<Rfc3339Time>,
+    pub(crate) delivered_at: Option<Rfc3339Time>,
     /// Error of the last attempt, if it failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub error: Option<String>,
+    pub(crate) error: Option<String>,
     /// Number of consecutive failed attempts.
     #[serde(default)]
-    pub failures: u32,
+    pub(crate) failures: u32,
     /// Time before which nothing is sent, after a failure.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub retry_at: Option<Rfc3339Time>,
+    pub(crate) retry_at: Option<Rfc3339Time>,
     /// Number of notifications that were rejected, or not delivered within a day.
     #[serde(default)]
-    pub dropped: u64,
+    pub(crate) dropped: u64,
     /// The value of the annotation `firebreak.dev/test` for which a test was last attempted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub tested: Option<String>,
+    pub(crate) tested: Option<String>,
     /// Error of that test, if it failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub test_error: Option<String>,
+    pub(crate) test_error: Option<String>,
 }
 
 /// One event to deliver.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Notification {
+pub(crate) struct Notification {
     /// Identifier, which is the same for every attempt.
-    pub id: String,
+    pub(crate) id: String,
     /// Type of the event.
-    pub event: NotificationEvent,
+    pub(crate) event: NotificationEvent,
     /// Time at which the event happened or was noticed.
-    pub time: Rfc3339Time,
+    pub(crate) time: Rfc3339Time,
     /// Kind, namespace and name of the object that the event is about.
-    pub subject: String,
+    pub(crate) subject: String,
     /// Namespaces that the event concerns. Empty if it concerns all.
     #[serde(default)]
-    pub namespaces: Vec<String>,
+    pub(crate) namespaces: Vec<String>,
     /// Outcome of the run, for `RunFinished`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub outcome: Option<RunOutcome>,
+    pub(crate) outcome: Option<RunOutcome>,
     /// Human-readable description.
-    pub message: String,
+    pub(crate) message: String,
     /// The run that the event is about. These are fields of a CloudEvent's `data`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub run: Option<NotifiedRun>,
+    pub(crate) run: Option<NotifiedRun>,
 }
 
 /// The facts of a run in a notification.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct NotifiedRun {
+pub(crate) struct NotifiedRun {
     /// The database or workload.
     pub(crate) target: Option<SubjectSpec>,
     /// Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.

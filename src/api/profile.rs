@@ -30,190 +30,190 @@ use super::policy::{Selector, SelectorRequirement};
 pub struct DatabaseProfileSpec {
     /// Selects the pods that vote or hold data. Required unless the profile is disabled.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub members: Option<Selector>,
+    pub(crate) members: Option<Selector>,
     /// Labels whose values identify one database in a namespace. By default, each workload is one.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
-    pub group_by: Vec<String>,
+    pub(crate) group_by: Vec<String>,
     /// Labels that split a database into units, each with its own leader and quorum.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
-    pub shard_by: Vec<String>,
+    pub(crate) shard_by: Vec<String>,
     /// Selects the members that take writes. Without it, the quorum alone decides.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub leader: Option<LeaderSpec>,
+    pub(crate) leader: Option<LeaderSpec>,
     /// Selects the members that can take over from the leader. Defaults to all others.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub standbys: Option<MemberSelectorSpec>,
+    pub(crate) standbys: Option<MemberSelectorSpec>,
     /// Rules that must all hold for the database to serve. Defaults to a majority.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
-    pub quorum: Vec<QuorumRuleSpec>,
+    pub(crate) quorum: Vec<QuorumRuleSpec>,
     /// The custom resource that expressions read as `resource`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub resource: Option<ProfileResourceSpec>,
+    pub(crate) resource: Option<ProfileResourceSpec>,
     /// CEL expression for the desired number of members, if their workloads do not specify it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub size: Option<String>,
+    pub(crate) size: Option<String>,
     /// CEL expression that is true if the database is healthy.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub healthy: Option<String>,
+    pub(crate) healthy: Option<String>,
     /// CEL expression that is true, or a description, during a backup, restore or upgrade.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub busy: Option<String>,
+    pub(crate) busy: Option<String>,
     /// CEL expression for the replication lag, as a duration or in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub lag: Option<String>,
+    pub(crate) lag: Option<String>,
     /// CEL expression for the time of the last good backup, or `null` if there is none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_backup: Option<String>,
+    pub(crate) last_backup: Option<String>,
     /// Ports on which members must reach each other. Defaults to those of the engine, or all.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16), inner(range(min = 1, max = 65535)))]
-    pub peer_ports: Vec<u32>,
+    pub(crate) peer_ports: Vec<u32>,
     /// Whether a member that cannot reach the API server stops serving.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub needs_api_server: Option<bool>,
+    pub(crate) needs_api_server: Option<bool>,
     /// Name of the volume claim template that holds the data. By default, it is guessed. For several,
     /// use `dataVolumes`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
-    pub data_volume: Option<String>,
+    pub(crate) data_volume: Option<String>,
     /// Engine name, such as `postgresql`. Defaults to the name of the profile.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
-    pub engine: Option<String>,
+    pub(crate) engine: Option<String>,
     /// Turns off this profile, and the shipped profile of the same name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub disabled: Option<bool>,
+    pub(crate) disabled: Option<bool>,
     /// Conditions of which a pod must meet one to be a member, in addition to matching `members`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
-    pub require_one_of: Vec<MemberRequirementSpec>,
+    pub(crate) require_one_of: Vec<MemberRequirementSpec>,
     /// Name of a Helm chart. Its StatefulSets match `members` under any `nameOverride`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
-    pub chart: Option<String>,
+    pub(crate) chart: Option<String>,
     /// CEL expression for the name of the database that this one is a part of, or `''`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub part_of: Option<String>,
+    pub(crate) part_of: Option<String>,
     /// CEL expression that is true if every member takes writes, so that `leader` does not apply.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub multi_primary: Option<String>,
+    pub(crate) multi_primary: Option<String>,
     /// Selects the members that do not serve even if they are Ready.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub down: Option<MemberSelectorSpec>,
+    pub(crate) down: Option<MemberSelectorSpec>,
     /// CEL expression for the number of standbys that must confirm a commit, or `null` if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub synchronous: Option<String>,
+    pub(crate) synchronous: Option<String>,
     /// Kinds whose objects in the database's namespace expressions read as `related`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
-    pub related: Vec<RelatedKindSpec>,
+    pub(crate) related: Vec<RelatedKindSpec>,
     /// Names of the volume claim templates that hold the data, in addition to `dataVolume`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 32))]
-    pub data_volumes: Vec<String>,
+    pub(crate) data_volumes: Vec<String>,
     /// Facts that the profile relies on and cannot read. Verdicts state them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 8))]
-    pub assumptions: Vec<AssumptionSpec>,
+    pub(crate) assumptions: Vec<AssumptionSpec>,
     /// Named values that expressions, and later variables, read as `variables.NAME`.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 32))]
-    pub variables: Vec<ProfileVariableSpec>,
+    pub(crate) variables: Vec<ProfileVariableSpec>,
     /// Selects the pods of the operator, in any namespace, if no standby is promoted without it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub failover_by: Option<Selector>,
+    pub(crate) failover_by: Option<Selector>,
     /// How its members start again after all have stopped. Without a rule, `undelete` starts no member of several.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub start_rule: Option<ProfileStartRule>,
+    pub(crate) start_rule: Option<ProfileStartRule>,
 }
 
 /// Selects members of a database. All fields must match.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct MemberSelectorSpec {
+pub(crate) struct MemberSelectorSpec {
     /// Labels and their required values.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub match_labels: BTreeMap<String, String>,
+    pub(crate) match_labels: BTreeMap<String, String>,
     /// Label selector requirements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
-    pub match_expressions: Vec<SelectorRequirement>,
+    pub(crate) match_expressions: Vec<SelectorRequirement>,
     /// CEL expression that is true for the selected `pod`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub expression: Option<String>,
+    pub(crate) expression: Option<String>,
 }
 
 /// Selects the members that take writes. All fields must match.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct LeaderSpec {
+pub(crate) struct LeaderSpec {
     /// The selector.
     #[serde(flatten)]
-    pub selector: MemberSelectorSpec,
+    pub(crate) selector: MemberSelectorSpec,
     /// Whether the quorum alone decides if no member matches. By default, every member is then
     /// protected as the leader.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub optional: Option<bool>,
+    pub(crate) optional: Option<bool>,
 }
 
 /// The number of voters that must remain. Set one of `majority`, `allBut`, `atLeast` and
 /// `expression`.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct QuorumRuleSpec {
+pub(crate) struct QuorumRuleSpec {
     /// Plural noun for the voters in messages, such as `controllers`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// Selects the members that the rule counts. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub voters: Option<MemberSelectorSpec>,
+    pub(crate) voters: Option<MemberSelectorSpec>,
     /// Requires more than half of the voters.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub majority: Option<bool>,
+    pub(crate) majority: Option<bool>,
     /// Number of voters that may be lost.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub all_but: Option<u32>,
+    pub(crate) all_but: Option<u32>,
     /// Number of voters that must remain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub at_least: Option<u32>,
+    pub(crate) at_least: Option<u32>,
     /// CEL expression for the number of voters that must remain.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub expression: Option<String>,
+    pub(crate) expression: Option<String>,
     /// CEL expression that is true if the rule applies. By default, it always does.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub when: Option<String>,
+    pub(crate) when: Option<String>,
     /// CEL expression for the failure domain of `pod`, such as `pod.zone`. The rule then counts the
     /// domains in which every voter remains.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub count_by: Option<String>,
+    pub(crate) count_by: Option<String>,
 }
 
 /// A kind of namespaced custom resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct ProfileResourceSpec {
+pub(crate) struct ProfileResourceSpec {
     /// API group, without a version.
     #[schemars(length(min = 1, max = 253))]
-    pub group: String,
+    pub(crate) group: String,
     /// Kind.
     #[schemars(length(min = 1, max = 63))]
-    pub kind: String,
+    pub(crate) kind: String,
     /// CEL expression for the name of the resource of `pod`. Defaults to the owner of the pod or of
     /// its workload, or else the value of the first `groupBy` label.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// Whether a pod is a member only if a resource of this kind owns it or its workload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub owns_members: Option<bool>,
+    pub(crate) owns_members: Option<bool>,
     /// Plural name of the CRD, by which the permissions of its operator are looked up. By default,
     /// it is taken from the cluster's roles.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
-    pub plural: Option<String>,
+    pub(crate) plural: Option<String>,
 }
 
 /// Observed state of a DatabaseProfile.
@@ -222,19 +222,19 @@ pub struct ProfileResourceSpec {
 pub struct DatabaseProfileStatus {
     /// Generation of the spec that this status describes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub observed_generation: Option<i64>,
+    pub(crate) observed_generation: Option<i64>,
     /// Number of databases that the profile matches. Each shard counts as one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub databases: Option<u32>,
+    pub(crate) databases: Option<u32>,
     /// `Ready` is false if the profile is invalid, matches nothing, lacks an RBAC rule, or cannot
     /// determine a fact.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub conditions: Vec<Condition>,
+    pub(crate) conditions: Vec<Condition>,
 }
 
 /// `Together` if the members find the newest data by themselves. `PrimaryFirst` if the first one to start leads.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum ProfileStartRule {
+pub(crate) enum ProfileStartRule {
     Together,
     PrimaryFirst,
 }
@@ -242,58 +242,58 @@ pub enum ProfileStartRule {
 /// A named value.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct ProfileVariableSpec {
+pub(crate) struct ProfileVariableSpec {
     /// Its name, a CEL identifier.
     #[schemars(length(min = 1, max = 63))]
-    pub name: String,
+    pub(crate) name: String,
     /// CEL expression for its value. It may read whatever the expressions that use it may.
-    pub expression: String,
+    pub(crate) expression: String,
 }
 
 /// A condition on a member. All fields must match.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct MemberRequirementSpec {
+pub(crate) struct MemberRequirementSpec {
     /// Kind that owns the pod or its workload, such as `StatefulSet` or `Tenant.minio.min.io`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub owner: Option<String>,
+    pub(crate) owner: Option<String>,
     /// Requires a PersistentVolumeClaim.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub volume: Option<bool>,
+    pub(crate) volume: Option<bool>,
     /// Labels and their required values.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub match_labels: BTreeMap<String, String>,
+    pub(crate) match_labels: BTreeMap<String, String>,
     /// Label selector requirements.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
-    pub match_expressions: Vec<SelectorRequirement>,
+    pub(crate) match_expressions: Vec<SelectorRequirement>,
 }
 
 /// A kind of namespaced custom resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct RelatedKindSpec {
+pub(crate) struct RelatedKindSpec {
     /// API group, without a version.
     #[schemars(length(min = 1, max = 253))]
-    pub group: String,
+    pub(crate) group: String,
     /// Kind.
     #[schemars(length(min = 1, max = 63))]
-    pub kind: String,
+    pub(crate) kind: String,
     /// Plural name of the CRD, by which the permissions of its operator are looked up. By default,
     /// it is taken from the cluster's roles.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
-    pub plural: Option<String>,
+    pub(crate) plural: Option<String>,
 }
 
 /// A fact that a profile relies on and cannot read.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct AssumptionSpec {
+pub(crate) struct AssumptionSpec {
     /// Clause that follows "on the assumption that", such as `every topic has three replicas`.
     #[schemars(length(min = 1, max = 160))]
-    pub text: String,
+    pub(crate) text: String,
     /// CEL expression that is true if the assumption is made. By default, it always is.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub when: Option<String>,
+    pub(crate) when: Option<String>,
 }

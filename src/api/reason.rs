@@ -20,7 +20,7 @@ macro_rules! reasons {
 
         impl Reason {
             /// All reasons, in the order of `docs/reference/denial-reasons.md`.
-            pub const ALL: &[Self] = &[$(Self::$name,)+];
+            pub(crate) const ALL: &[Self] = &[$(Self::$name,)+];
 
             /// Returns the reason in PascalCase.
             #[must_use]
@@ -334,7 +334,7 @@ reasons! {
 
 impl Reason {
     /// Reasons that mean only that the request cannot be judged right now, so a retry may succeed.
-    pub const TRANSIENT: [Self; 2] = [Self::InventoryUnavailable, Self::ReservationFailed];
+    pub(crate) const TRANSIENT: [Self; 2] = [Self::InventoryUnavailable, Self::ReservationFailed];
 
     /// Returns the built-in reason of this name.
     pub(crate) fn named(name: &str) -> Option<Self> {
@@ -351,12 +351,12 @@ impl Reason {
     }
 
     /// Whether the reason does not come from a policy's limits or rules, so no exemption can lift it.
-    pub fn needs_no_policy(self) -> bool {
+    pub(crate) fn needs_no_policy(self) -> bool {
         self.traits().origin == Origin::Firebreak
     }
 
     /// Whether the reason comes from a CEL expression instead of a built-in limit.
-    pub fn is_from_cel(self) -> bool {
+    pub(crate) fn is_from_cel(self) -> bool {
         self.traits().origin == Origin::Rule
     }
 }

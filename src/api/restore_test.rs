@@ -27,28 +27,28 @@ use crate::base::object::Object;
 #[serde(rename_all = "camelCase")]
 pub struct RestoreTestSpec {
     /// The database whose backup was restored.
-    pub database: TestedDatabase,
+    pub(crate) database: TestedDatabase,
     /// Time at which the drill finished. A time in the future proves nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub restored_at: Option<Rfc3339Time>,
+    pub(crate) restored_at: Option<Rfc3339Time>,
     /// Name of the ExperimentRun, which may since have been deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub run: Option<String>,
+    pub(crate) run: Option<String>,
     /// Duration of the restore, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub restore_seconds: Option<u64>,
+    pub(crate) restore_seconds: Option<u64>,
     /// Age of the recovered data, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub data_age_seconds: Option<u64>,
+    pub(crate) data_age_seconds: Option<u64>,
     /// A drill that found the latest backup damaged or incomplete. Backups until then do not count. A drill that passes removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub failure: Option<FailedDrill>,
+    pub(crate) failure: Option<FailedDrill>,
     /// A drill that failed in another way, such as an assertion. A drill that passes removes it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub other_failure: Option<FailedDrill>,
+    pub(crate) other_failure: Option<FailedDrill>,
     /// The experiments whose last drill failed without finding damage.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub failed_experiments: Vec<FailedExperiment>,
+    pub(crate) failed_experiments: Vec<FailedExperiment>,
 }
 
 impl RestoreTestSpec {
@@ -60,36 +60,36 @@ impl RestoreTestSpec {
 
 /// Reference to the database of a RestoreTest.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub struct TestedDatabase {
+pub(crate) struct TestedDatabase {
     /// Name of the database. Informational.
-    pub name: String,
+    pub(crate) name: String,
     /// UID of the operator's custom resource, or else of the workload. The test does not count for
     /// a database that was recreated, and so has another UID.
-    pub uid: String,
+    pub(crate) uid: String,
 }
 
 /// A drill that failed.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct FailedDrill {
+pub(crate) struct FailedDrill {
     /// Time at which the restore started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub started_at: Option<String>,
+    pub(crate) started_at: Option<String>,
     /// Name of the ExperimentRun, which may since have been deleted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub run: Option<String>,
+    pub(crate) run: Option<String>,
     /// What is wrong with the backup, or else the reason of the run.
     // A null in the merge patch removes the message of an earlier failure.
-    pub message: Option<String>,
+    pub(crate) message: Option<String>,
 }
 
 /// The last drill of one experiment.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct FailedExperiment {
+pub(crate) struct FailedExperiment {
     /// Name of the SanctionedExperiment.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub experiment: Option<String>,
+    pub(crate) experiment: Option<String>,
     /// How it failed.
     #[serde(flatten)]
-    pub drill: FailedDrill,
+    pub(crate) drill: FailedDrill,
 }

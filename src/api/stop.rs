@@ -34,33 +34,33 @@ pub struct EmergencyStopSpec {
     /// Human-readable reason for the stop.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     #[schemars(length(max = 1024))]
-    pub reason: String,
+    pub(crate) reason: String,
     /// Experiments to stop. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub scope: Option<ScopeSpec>,
+    pub(crate) scope: Option<ScopeSpec>,
 }
 
 /// Scope of an EmergencyStop. An experiment must match both fields.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct ScopeSpec {
+pub(crate) struct ScopeSpec {
     /// Selects experiments that hit pods in these namespaces: a list of names, or a label selector.
     /// If it is unset or invalid, all namespaces are selected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(deserialize_with = "namespaces::deserialize_or_all")]
     #[schemars(schema_with = "namespaces::schema")]
-    pub namespaces: Option<Selector>,
+    pub(crate) namespaces: Option<Selector>,
     /// Selects experiments that hit this database or workload. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub database: Option<SubjectSpec>,
+    pub(crate) database: Option<SubjectSpec>,
     /// Selects one chaos object, with its parent and siblings, in place of the other fields.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub object: Option<ObjectScope>,
+    pub(crate) object: Option<ObjectScope>,
 }
 
 /// One chaos object.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
-pub struct ObjectScope {
+pub(crate) struct ObjectScope {
     /// Kind and API group, such as `PodChaos.chaos-mesh.org`.
     pub(crate) kind: String,
     /// Namespace, unless the kind is cluster-scoped.
@@ -81,52 +81,52 @@ pub struct ObjectScope {
 pub struct EmergencyStopStatus {
     /// Number of runs and other chaos objects that have not stopped yet.
     #[serde(default)]
-    pub stopping: u32,
+    pub(crate) stopping: u32,
     /// Number of runs and other chaos objects that have stopped.
     #[serde(default)]
-    pub stopped: u32,
+    pub(crate) stopped: u32,
     /// Time since which the stop has been in force.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub since: Option<Rfc3339Time>,
+    pub(crate) since: Option<Rfc3339Time>,
     /// Whether all chaos in scope has been confirmed as ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub complete: Option<bool>,
+    pub(crate) complete: Option<bool>,
     /// The chaos objects and runs in scope, those that are not yet stopped first. At most 500 are
     /// listed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub objects: Vec<StoppedObject>,
+    pub(crate) objects: Vec<StoppedObject>,
     /// Errors from listing kinds of chaos objects. Chaos of those kinds may still be live.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub unlisted: Vec<String>,
+    pub(crate) unlisted: Vec<String>,
 }
 
 /// A chaos object or run in the scope of an EmergencyStop.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct StoppedObject {
+pub(crate) struct StoppedObject {
     /// API version of the object.
-    pub api_version: String,
+    pub(crate) api_version: String,
     /// Kind of the object.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Namespace of the object, if it has one.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the object.
-    pub name: String,
+    pub(crate) name: String,
     /// How far it has stopped.
-    pub state: StopState,
+    pub(crate) state: StopState,
     /// What was done to it, or why nothing could be done.
-    pub message: String,
+    pub(crate) message: String,
     /// Command that ends it, unless it has stopped or only its tool can go on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub command: Option<String>,
+    pub(crate) command: Option<String>,
 }
 
 /// How far a chaos object has stopped.
 #[derive(
     Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
 )]
-pub enum StopState {
+pub(crate) enum StopState {
     /// firebreak cannot stop it.
     NotStoppable,
     /// Its tool has not confirmed that it has ended.

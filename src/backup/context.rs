@@ -20,7 +20,7 @@ pub enum SecretState {
 
 /// Condition type of BackupDefaults that reports whether a test object could be written to the
 /// storage and deleted.
-pub const STORAGE_REACHABLE: &str = "StorageReachable";
+pub(crate) const STORAGE_REACHABLE: &str = "StorageReachable";
 
 /// Condition type of BackupDefaults that lists what keeps them from adding backups.
 pub(crate) const PREREQUISITES_MET: &str = "PrerequisitesMet";

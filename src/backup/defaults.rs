@@ -20,7 +20,7 @@ use crate::base::selector_text::read_namespaces;
 use crate::guard::policy;
 
 /// Kind of BackupDefaults objects.
-pub const KIND: &str = "BackupDefaults";
+pub(crate) const KIND: &str = "BackupDefaults";
 
 /// Annotation that opts a database or namespace out of injection when set to `ignore`.
 pub const OPT_OUT: &str = crate::api::backup_defaults::OPT_OUT_ANNOTATION;
@@ -30,9 +30,9 @@ pub const OPT_OUT: &str = crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 #[error("{object}: {problem}")]
 pub struct DefaultsError {
     /// The invalid BackupDefaults.
-    pub object: ObjectRef,
+    pub(crate) object: ObjectRef,
     /// The invalid field, its value, and the accepted values.
-    pub problem: Unreadable,
+    pub(crate) problem: Unreadable,
 }
 
 /// A validated and compiled BackupDefaults object.
@@ -41,7 +41,7 @@ pub struct CompiledDefaults {
     /// Name of the object.
     pub name: String,
     /// Value of `metadata.generation`, or 0 if the API server has not set it yet.
-    pub generation: i64,
+    pub(crate) generation: i64,
     /// Spec of the object.
     pub spec: BackupDefaultsSpec,
     created: Option<Timestamp>,
@@ -82,7 +82,7 @@ impl Defaults {
 
     /// Compiles the valid BackupDefaults among `objects`, and returns the errors of the others. As
     /// in a cluster, invalid ones apply to nothing.
-    pub fn compile_lenient<'a>(
+    pub(crate) fn compile_lenient<'a>(
         objects: impl IntoIterator<Item = &'a Object>,
     ) -> (Self, Vec<DefaultsError>) {
         Self::compile_dyn(&mut objects.into_iter())
@@ -121,7 +121,11 @@ impl Defaults {
     /// Returns the most specific defaults that match `database` in `namespace`, unless either of
     /// them opts out.
     #[must_use]
-    pub fn for_database(&self, database: &Object, namespace: &Object) -> Option<&CompiledDefaults> {
+    pub(crate) fn for_database(
+        &self,
+        database: &Object,
+        namespace: &Object,
+    ) -> Option<&CompiledDefaults> {
         if opts_out(database) || opts_out(namespace) {
             return None;
         }

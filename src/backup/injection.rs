@@ -159,7 +159,7 @@ pub struct Injection {
     /// Reason why nothing is added, if injection was skipped.
     pub left: Option<BackupSkip>,
     /// Name of the BackupDefaults that were applied.
-    pub defaults: Option<String>,
+    pub(crate) defaults: Option<String>,
 }
 
 impl Injection {
@@ -207,7 +207,7 @@ impl Injection {
 
 /// Turns `text` into a single line of at most [`MAX_WARNING_LEN`] bytes.
 #[must_use]
-pub fn truncate_warning(text: String) -> String {
+pub(crate) fn truncate_warning(text: String) -> String {
     let text = if text.contains(['\n', '\r']) { text.replace(['\n', '\r'], " ") } else { text };
     if text.len() <= MAX_WARNING_LEN {
         return text;

@@ -9,7 +9,7 @@ use json_patch::jsonptr::PointerBuf;
 use json_patch::{AddOperation, PatchOperation, RemoveOperation};
 use serde_json::{Map, Value, json};
 
-pub use json_patch::Patch;
+pub(crate) use json_patch::Patch;
 
 use super::record::ANNOTATION;
 
@@ -159,7 +159,7 @@ pub(crate) fn is_superset(value: &Value, written: &Value) -> bool {
 
 /// Returns `object` with `patch` applied, or `None` if the patch does not apply.
 #[must_use]
-pub fn applied(object: &Value, patch: &Patch) -> Option<Value> {
+pub(crate) fn applied(object: &Value, patch: &Patch) -> Option<Value> {
     let mut after = object.clone();
     json_patch::patch(&mut after, patch).ok()?;
     Some(after)
@@ -179,7 +179,7 @@ pub fn additions(patch: &Patch) -> impl Iterator<Item = (String, &Value)> {
 
 /// Converts the `add` operations of `patch` to a JSON merge patch.
 #[must_use]
-pub fn merge_patch(patch: &Patch) -> Value {
+pub(crate) fn merge_patch(patch: &Patch) -> Value {
     let mut root = json!({});
     for (pointer, value) in additions(patch) {
         set(&mut root, &pointer, value.clone());

@@ -23,12 +23,16 @@ mod skip;
 mod schema;
 
 pub(crate) use context::PREREQUISITES_MET;
-pub use context::{ClusterLookup, InjectionContext, STORAGE_REACHABLE, SecretState};
+pub(crate) use context::STORAGE_REACHABLE;
+pub use context::{ClusterLookup, InjectionContext, SecretState};
 pub(crate) use defaults::opts_out;
-pub use defaults::{CompiledDefaults, Defaults, DefaultsError, KIND, OPT_OUT};
-pub use injection::{BackupSkip, BackupSkipReason, Injection, MAX_WARNING_LEN, truncate_warning};
+pub use defaults::{CompiledDefaults, Defaults, OPT_OUT};
+pub(crate) use defaults::{DefaultsError, KIND};
+pub(crate) use injection::{BackupSkip, BackupSkipReason, truncate_warning};
+pub use injection::{Injection, MAX_WARNING_LEN};
+pub use merge::additions;
 pub(crate) use merge::is_superset;
-pub use merge::{Patch, additions, applied, merge_patch};
+pub(crate) use merge::{Patch, applied, merge_patch};
 pub use record::ANNOTATION;
 pub(crate) use record::abbreviated;
 pub use schema::Schema;
@@ -38,7 +42,7 @@ use serde_json::Value;
 
 use crate::api::backup_defaults::OnUpdate;
 pub(crate) use dialect::Dialect;
-pub use dialect::{Companions, is_companion_name};
+pub(crate) use dialect::{Companions, is_companion_name};
 use dialect::{DialectContext, Proposal};
 pub(crate) use dialect::{
     Prerequisites, VERIFY_STORAGE, needs_verified_storage, plugin_rollout, storage_step,
@@ -50,7 +54,7 @@ use record::Record;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
 
-pub use crate::operators::COMPANIONS;
+pub(crate) use crate::operators::COMPANIONS;
 
 /// A database kind that supports backup injection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -63,7 +67,7 @@ pub struct DatabaseKind {
     pub versions: &'static [&'static str],
     /// Kind of its restore objects, in the same API group. `None` if a restore creates a new
     /// database.
-    pub restores: Option<&'static str>,
+    pub(crate) restores: Option<&'static str>,
 }
 
 impl DatabaseKind {
@@ -89,9 +93,9 @@ pub fn kinds() -> impl Iterator<Item = DatabaseKind> {
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct BackupOffer {
     /// The possible additions, or the reason why there are none.
-    pub injection: Injection,
+    pub(crate) injection: Injection,
     /// Whether the operator would restart the database to apply them.
-    pub restarts: bool,
+    pub(crate) restarts: bool,
 }
 
 /// Computes the possible additions to an existing database, regardless of the `onUpdate` setting of

@@ -31,7 +31,7 @@ impl Schema {
 
     /// Returns the schema of `version` in a CRD, or `None` if the CRD does not serve that version.
     #[must_use]
-    pub fn of(crd: &Value, version: &str) -> Option<Self> {
+    pub(crate) fn of(crd: &Value, version: &str) -> Option<Self> {
         let versions = crd.get("spec")?.get("versions")?.as_array()?;
         let is_version = |it: &&Value| it.get("name").and_then(Value::as_str) == Some(version);
         let found = versions.iter().find(is_version)?;
@@ -45,7 +45,7 @@ impl Schema {
     /// Whether the schema declares a field, such as `spec.backup.schedule[].retention`. `{}` stands
     /// for any key of a map. Fields that are merely preserved as unknown do not count.
     #[must_use]
-    pub fn has(&self, path: &str) -> bool {
+    pub(crate) fn has(&self, path: &str) -> bool {
         self.is_assumed() || self.find(path).is_some()
     }
 
@@ -65,7 +65,7 @@ impl Schema {
 
     /// Validates `value` as if it were stored at `path`. Returns each violation as `path: message`.
     #[must_use]
-    pub fn violations(&self, path: &[String], value: &Value) -> Vec<String> {
+    pub(crate) fn violations(&self, path: &[String], value: &Value) -> Vec<String> {
         if self.is_assumed() {
             return Vec::new();
         }

@@ -2,7 +2,7 @@
 
 pub mod object;
 pub mod selector;
-pub mod selector_text;
+pub(crate) mod selector_text;
 pub(crate) mod glob;
 pub mod request;
 pub(crate) mod shell;

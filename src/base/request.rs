@@ -39,7 +39,7 @@ const SERVICE_ACCOUNT_PREFIX: &str = "system:serviceaccount:";
 impl User {
     /// Creates a ServiceAccount user with the groups that the API server assigns to it.
     #[must_use]
-    pub fn service_account(namespace: &str, name: &str) -> Self {
+    pub(crate) fn service_account(namespace: &str, name: &str) -> Self {
         Self {
             groups: vec![
                 "system:serviceaccounts".to_owned(),
@@ -52,7 +52,7 @@ impl User {
 
     /// Returns the namespace and name if the user is a ServiceAccount.
     #[must_use]
-    pub fn as_service_account(&self) -> Option<(&str, &str)> {
+    pub(crate) fn as_service_account(&self) -> Option<(&str, &str)> {
         self.name.strip_prefix(SERVICE_ACCOUNT_PREFIX)?.split_once(':')
     }
 
@@ -65,7 +65,7 @@ impl User {
 
 /// Returns true if `text` matches `pattern`, in which `*` matches any string.
 #[must_use]
-pub fn matches_glob(pattern: &str, text: &str) -> bool {
+pub(crate) fn matches_glob(pattern: &str, text: &str) -> bool {
     Syntax::Star.matches(pattern, text)
 }
 

@@ -6,7 +6,7 @@ use std::fmt;
 use crate::base::object::{Field, Unreadable};
 
 /// A set of labels, independent of how it is stored.
-pub trait Labelled {
+pub(crate) trait Labelled {
     /// Returns the value of the label `key`, if present.
     fn value_of(&self, key: &str) -> Option<&str>;
 }
@@ -19,7 +19,7 @@ impl Labelled for BTreeMap<String, String> {
 
 /// Operator of a label selector requirement.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
-pub enum Operator {
+pub(crate) enum Operator {
     /// The label is one of the values.
     In,
     /// The label is absent or none of the values.
@@ -34,11 +34,11 @@ pub enum Operator {
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Requirement {
     /// Label key.
-    pub key: String,
+    pub(crate) key: String,
     /// Comparison operator.
-    pub operator: Operator,
+    pub(crate) operator: Operator,
     /// Values to compare with; empty for `Exists` and `DoesNotExist`.
-    pub values: Vec<String>,
+    pub(crate) values: Vec<String>,
 }
 
 impl Requirement {
@@ -50,7 +50,7 @@ impl Requirement {
 
     /// Whether the labels satisfy this requirement.
     #[must_use]
-    pub fn matches(&self, labels: &impl Labelled) -> bool {
+    pub(crate) fn matches(&self, labels: &impl Labelled) -> bool {
         let found = labels.value_of(&self.key);
         let listed = || found.is_some_and(|found| self.values.iter().any(|value| value == found));
         match self.operator {
@@ -86,20 +86,20 @@ pub struct LabelSelector {
 impl LabelSelector {
     /// Creates a selector that requires every label in the map, like `matchLabels`.
     #[must_use]
-    pub fn equalities(labels: &BTreeMap<String, String>) -> Self {
+    pub(crate) fn equalities(labels: &BTreeMap<String, String>) -> Self {
         let requirements = labels.iter().map(|(key, value)| Requirement::equals(key, value));
         Self { requirements: requirements.collect() }
     }
 
     /// Whether the labels satisfy every requirement.
     #[must_use]
-    pub fn matches(&self, labels: &impl Labelled) -> bool {
+    pub(crate) fn matches(&self, labels: &impl Labelled) -> bool {
         self.requirements.iter().all(|requirement| requirement.matches(labels))
     }
 
     /// Whether the selector has no requirements and so matches everything.
     #[must_use]
-    pub fn is_empty(&self) -> bool {
+    pub(crate) fn is_empty(&self) -> bool {
         self.requirements.is_empty()
     }
 
@@ -107,7 +107,7 @@ impl LabelSelector {
     ///
     /// # Errors
     /// Fails if a field has the wrong type, or if the values are invalid for their operator.
-    pub fn read(field: &Field<'_>) -> Result<Self, Unreadable> {
+    pub(crate) fn read(field: &Field<'_>) -> Result<Self, Unreadable> {
         let labels = field.get("matchLabels").string_map()?.unwrap_or_default();
         let mut selector = Self::equalities(&labels);
         selector.requirements.extend(expressions(&field.get("matchExpressions"))?);
@@ -126,7 +126,7 @@ impl fmt::Display for LabelSelector {
 ///
 /// # Errors
 /// Fails if a field has the wrong type, or if the values are invalid for their operator.
-pub fn expressions(field: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
+pub(crate) fn expressions(field: &Field<'_>) -> Result<Vec<Requirement>, Unreadable> {
     field.items()?.iter().map(expression).collect()
 }
 

@@ -7,7 +7,7 @@ use crate::base::selector::{LabelSelector, Operator, Requirement};
 /// Error for a string that Kubernetes would reject as a label selector.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error("{0}")]
-pub struct SelectorError(String);
+pub(crate) struct SelectorError(String);
 
 /// Label that Kubernetes sets on every namespace.
 pub(crate) const NAMESPACE_NAME_LABEL: &str = "kubernetes.io/metadata.name";
@@ -22,7 +22,7 @@ const MAX_PREFIX_LEN: usize = 253;
 /// # Errors
 /// Fails if Kubernetes would reject the selector. Also rejects `<` and `>`, which no chaos tool
 /// needs.
-pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
+pub(crate) fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
     let mut parser = Parser { tokens: tokenize(text), position: 0 };
     let requirements = parser.requirements()?;
     Ok(LabelSelector { requirements })
@@ -30,7 +30,7 @@ pub fn parse(text: &str) -> Result<LabelSelector, SelectorError> {
 
 /// Whether `key` is a valid label key: a name with an optional DNS prefix.
 #[must_use]
-pub fn valid_key(key: &str) -> bool {
+pub(crate) fn valid_key(key: &str) -> bool {
     let (prefix, name) = match key.split_once('/') {
         Some((prefix, name)) => (Some(prefix), name),
         None => (None, key),
@@ -40,7 +40,7 @@ pub fn valid_key(key: &str) -> bool {
 
 /// Whether `value` is a valid label value: empty, or a short name.
 #[must_use]
-pub fn valid_value(value: &str) -> bool {
+pub(crate) fn valid_value(value: &str) -> bool {
     let bytes = value.as_bytes();
     let inner = |byte: &u8| byte.is_ascii_alphanumeric() || b"-_.".contains(byte);
     let edge = |byte: Option<&u8>| byte.is_none_or(u8::is_ascii_alphanumeric);
@@ -54,7 +54,7 @@ pub fn valid_value(value: &str) -> bool {
 ///
 /// # Errors
 /// Names the first invalid key or value.
-pub fn validate(requirement: &Requirement) -> Result<(), SelectorError> {
+pub(crate) fn validate(requirement: &Requirement) -> Result<(), SelectorError> {
     if !valid_key(&requirement.key) {
         return Err(SelectorError(format!("\"{}\" is not a valid label key", requirement.key)));
     }
@@ -69,7 +69,7 @@ pub fn validate(requirement: &Requirement) -> Result<(), SelectorError> {
 ///
 /// # Errors
 /// Fails like [`LabelSelector::read`], and if a key or value is invalid.
-pub fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
+pub(crate) fn read_valid(field: &Field<'_>) -> Result<LabelSelector, Unreadable> {
     let selector = LabelSelector::read(field)?;
     let mut results = selector.requirements.iter().map(validate);
     match results.find_map(Result::err) {

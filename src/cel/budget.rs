@@ -51,7 +51,7 @@ impl CostBudget {
     /// # Errors
     ///
     /// Returns `Exhausted` and empties the budget if fewer steps remain.
-    pub fn charge(&mut self, steps: usize) -> Result<(), EvalError> {
+    pub(crate) fn charge(&mut self, steps: usize) -> Result<(), EvalError> {
         let steps = u64::try_from(steps).unwrap_or(u64::MAX);
         let rest = self.remaining.checked_sub(steps);
         self.remaining = rest.unwrap_or(0);
@@ -63,7 +63,7 @@ impl CostBudget {
     /// # Errors
     ///
     /// See [`CostBudget::charge`].
-    pub fn charge_bytes(&mut self, length: usize) -> Result<(), EvalError> {
+    pub(crate) fn charge_bytes(&mut self, length: usize) -> Result<(), EvalError> {
         self.charge(length.div_ceil(10))
     }
 }

@@ -71,7 +71,7 @@ impl Environment {
     }
 
     /// Declares another variable, such as `variables.owner`, with the output type of `program`.
-    pub fn declare(&mut self, name: &str, program: &Program) {
+    pub(crate) fn declare(&mut self, name: &str, program: &Program) {
         self.variables.push(Variable {
             name: name.to_owned(),
             ty: program.output.clone(),
@@ -81,7 +81,7 @@ impl Environment {
 
     /// Returns the index of a variable, in declaration order.
     #[must_use]
-    pub fn slot(&self, name: &str) -> Option<usize> {
+    pub(crate) fn slot(&self, name: &str) -> Option<usize> {
         self.variables.iter().position(|variable| variable.name == name)
     }
 

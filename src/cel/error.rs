@@ -22,11 +22,11 @@ pub struct CompileError {
     /// Description of the error.
     pub message: String,
     /// Line number, starting at 1.
-    pub line: usize,
+    pub(crate) line: usize,
     /// Column in characters, starting at 1.
-    pub column: usize,
+    pub(crate) column: usize,
     /// The text of that line.
-    pub source: String,
+    pub(crate) source: String,
 }
 
 impl CompileError {

@@ -35,13 +35,13 @@ impl Instant {
 
     /// Returns the earliest timestamp, `0001-01-01T00:00:00Z`.
     #[must_use]
-    pub fn earliest() -> Self {
+    pub(crate) fn earliest() -> Self {
         Self { seconds: *SECONDS_RANGE.start(), nanos: 0, offset: 0 }
     }
 
     /// Parses a timestamp such as `2026-11-21T10:00:00Z` or `2026-11-21T10:00:00.5+02:00`.
     #[must_use]
-    pub fn parse(text: &str) -> Option<Self> {
+    pub(crate) fn parse(text: &str) -> Option<Self> {
         let mut rest = Cursor(text);
         let [year, month, day] =
             [rest.number(4)?, rest.number_after('-', 2)?, rest.number_after('-', 2)?];
@@ -70,26 +70,26 @@ impl Instant {
 
     /// Returns the same timestamp, formatted with an offset of `offset` seconds east of UTC.
     #[must_use]
-    pub fn with_offset(self, offset: i32) -> Self {
+    pub(crate) fn with_offset(self, offset: i32) -> Self {
         Self { offset, ..self }
     }
 
     /// Returns the seconds since the Unix epoch.
     #[must_use]
-    pub fn seconds(self) -> i64 {
+    pub(crate) fn seconds(self) -> i64 {
         self.seconds
     }
 
     /// Returns the nanoseconds within the second.
     #[must_use]
-    pub fn nanos(self) -> i32 {
+    pub(crate) fn nanos(self) -> i32 {
         self.nanos
     }
 
     /// Adds `duration` nanoseconds, preserving the offset. Returns `None` if the result is out of
     /// range.
     #[must_use]
-    pub fn plus(self, duration: i64) -> Option<Self> {
+    pub(crate) fn plus(self, duration: i64) -> Option<Self> {
         let nanos = i64::from(self.nanos) + duration % NANOS_PER_SECOND;
         let seconds =
             self.seconds + duration / NANOS_PER_SECOND + nanos.div_euclid(NANOS_PER_SECOND);
@@ -99,7 +99,7 @@ impl Instant {
 
     /// Returns the civil date and time at `offset` seconds east of UTC.
     #[must_use]
-    pub fn to_civil(self, offset: i32) -> CivilTime {
+    pub(crate) fn to_civil(self, offset: i32) -> CivilTime {
         let seconds = self.seconds + i64::from(offset) - CYCLE_SECONDS;
         let shifted = jiff::Timestamp::new(seconds, self.nanos).unwrap_or(jiff::Timestamp::MAX);
         CivilTime(Offset::UTC.to_datetime(shifted))
@@ -107,7 +107,7 @@ impl Instant {
 
     /// Returns the nanoseconds elapsed since `other`, or `None` on overflow.
     #[must_use]
-    pub fn since(self, other: Self) -> Option<i64> {
+    pub(crate) fn since(self, other: Self) -> Option<i64> {
         (self.seconds - other.seconds)
             .checked_mul(NANOS_PER_SECOND)?
             .checked_add(i64::from(self.nanos - other.nanos))
@@ -116,19 +116,19 @@ impl Instant {
 
 /// A civil date and time.
 #[derive(Debug, Clone, Copy)]
-pub struct CivilTime(DateTime);
+pub(crate) struct CivilTime(DateTime);
 
 impl CivilTime {
     /// Returns the year. It is 0 or 10000 only as the result of an offset.
     #[must_use]
-    pub fn year(&self) -> i64 {
+    pub(crate) fn year(&self) -> i64 {
         i64::from(self.0.year()) + CYCLE_YEARS
     }
 
     /// Returns the date and time shifted back by one calendar cycle: every field except the year is
     /// correct.
     #[must_use]
-    pub fn shifted(&self) -> DateTime {
+    pub(crate) fn shifted(&self) -> DateTime {
         self.0
     }
 }

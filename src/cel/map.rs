@@ -40,13 +40,13 @@ impl<'a> MapKey<'a> {
 
     /// Returns the key as a value.
     #[must_use]
-    pub fn value(&self) -> &Value<'a> {
+    pub(crate) fn value(&self) -> &Value<'a> {
         &self.0
     }
 
     /// Compares two keys. Ints and uints compare by numeric value.
     #[must_use]
-    pub fn order(&self, other: &Value<'_>) -> Ordering {
+    pub(crate) fn order(&self, other: &Value<'_>) -> Ordering {
         compare_keys(&self.0, other)
     }
 }
@@ -87,7 +87,7 @@ fn type_rank(value: &Value<'_>) -> u8 {
 impl<'a> Map<'a> {
     /// Builds a map. If a key is repeated, the last entry wins.
     #[must_use]
-    pub fn last_wins(mut entries: Vec<(MapKey<'a>, Value<'a>)>) -> Self {
+    pub(crate) fn last_wins(mut entries: Vec<(MapKey<'a>, Value<'a>)>) -> Self {
         entries.reverse();
         entries.sort_by(|a, b| a.0.order(&b.0.0));
         entries.dedup_by(|b, a| a.0.order(&b.0.0) == Ordering::Equal);
@@ -128,7 +128,7 @@ impl<'a> Map<'a> {
 
     /// Returns the value of a field.
     #[must_use]
-    pub fn field(&self, name: &str) -> Option<Value<'a>> {
+    pub(crate) fn field(&self, name: &str) -> Option<Value<'a>> {
         match self {
             Self::Json(entries) => entries.get(name).map(Value::from_json),
             Self::View(fields) => fields.get(name),
@@ -153,7 +153,7 @@ impl<'a> Map<'a> {
     /// Iterates over the keys in order. Keys are created lazily, because a caller that stops early
     /// has not been charged for the rest.
     #[must_use]
-    pub fn keys(&self) -> Box<dyn Iterator<Item = Value<'a>> + '_> {
+    pub(crate) fn keys(&self) -> Box<dyn Iterator<Item = Value<'a>> + '_> {
         match self {
             Self::Json(entries) => Box::new(entries.keys().map(|key| Value::text(key.as_str()))),
             Self::Built(entries) => Box::new(entries.iter().map(|(key, _)| key.0.clone())),

@@ -33,18 +33,19 @@ mod unify;
 mod value;
 
 pub use budget::{CostBudget, EvalError, EvalResult};
-pub use environment::{Declaration, Environment, RecordDecl};
-pub use error::CompileError;
+pub(crate) use environment::RecordDecl;
+pub use environment::{Declaration, Environment};
 pub use evaluate::Scope;
-pub use forms::{SYNTAX_FORMS, SyntaxForm};
-pub use instant::{CivilTime, Instant};
+pub use forms::SYNTAX_FORMS;
+pub use instant::Instant;
 pub use json::to_json;
-pub use list::{List, ListView};
-pub use map::{Map, MapKey, RecordView};
-pub use prescan::{MAX_EXPRESSION_BYTES, MAX_NESTING_DEPTH};
-pub use program::Program;
-pub use types::{RecordType, Type};
-pub use value::{Text, Value};
+pub(crate) use list::{List, ListView};
+pub(crate) use map::RecordView;
+pub use map::{Map, MapKey};
+pub use prescan::MAX_EXPRESSION_BYTES;
+pub(crate) use program::Program;
+pub use types::Type;
+pub use value::Value;
 
 #[cfg(test)]
 mod tests;

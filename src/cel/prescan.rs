@@ -7,7 +7,7 @@ use super::error::{CompileError, Span};
 pub const MAX_EXPRESSION_BYTES: usize = 16 * 1024;
 
 /// Maximum nesting depth of an expression, including the definitions of the variables it reads.
-pub const MAX_NESTING_DEPTH: usize = 128;
+pub(crate) const MAX_NESTING_DEPTH: usize = 128;
 
 /// Maximum bracket nesting in the parser. `stack` provides for it.
 pub(super) const MAX_BRACKET_DEPTH: u16 = 64;

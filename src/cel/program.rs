@@ -20,7 +20,7 @@ pub struct Program {
 impl Program {
     /// Returns the source text.
     #[must_use]
-    pub fn source(&self) -> &str {
+    pub(crate) fn source(&self) -> &str {
         &self.source
     }
 
@@ -32,7 +32,7 @@ impl Program {
 
     /// Whether the program reads the variable in `slot`.
     #[must_use]
-    pub fn reads(&self, slot: usize) -> bool {
+    pub(crate) fn reads(&self, slot: usize) -> bool {
         self.reads.contains(&slot)
     }
 }

@@ -46,15 +46,15 @@ pub enum Type {
 #[derive(Debug, PartialEq, Eq)]
 pub struct RecordType {
     /// Type name.
-    pub name: &'static str,
+    pub(crate) name: &'static str,
     /// Field names and types.
-    pub fields: Vec<(&'static str, Type)>,
+    pub(crate) fields: Vec<(&'static str, Type)>,
 }
 
 impl RecordType {
     /// Returns the type of a field.
     #[must_use]
-    pub fn field(&self, name: &str) -> Option<&Type> {
+    pub(crate) fn field(&self, name: &str) -> Option<&Type> {
         let mut fields = self.fields.iter();
         fields.find(|(field, _)| *field == name).map(|(_, ty)| ty)
     }

@@ -94,7 +94,7 @@ impl<'a> Value<'a> {
 
     /// Wraps this value in an optional.
     #[must_use]
-    pub fn some(self) -> Self {
+    pub(crate) fn some(self) -> Self {
         Self::Optional(Some(Arc::new(self)))
     }
 

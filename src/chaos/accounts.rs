@@ -167,7 +167,7 @@ impl Accounts {
     /// Whether the user is a controller that stores its state in objects of this API group. An
     /// added user is not tied to one tool, so it counts for all of them.
     #[must_use]
-    pub fn is_controller_of(&self, user: &User, group: &str) -> bool {
+    pub(crate) fn is_controller_of(&self, user: &User, group: &str) -> bool {
         let recognized = TOOLS.iter().any(|row| row.0 == user.name && row.1 == group);
         recognized || is_tool_group(group) && self.is_added_tool(user)
     }
@@ -188,7 +188,7 @@ impl Accounts {
 
 /// Whether the user is a system component: a controller, a scheduler or a node.
 #[must_use]
-pub fn is_system_account(user: &User) -> bool {
+pub(crate) fn is_system_account(user: &User) -> bool {
     let name = user.name.as_str();
     let controller = name.starts_with("system:serviceaccount:kube-system:");
     controller || name.starts_with("system:kube-") || name.starts_with("system:node:")

@@ -34,7 +34,7 @@ impl Experiment {
     /// Whether the experiment repeats without further admission requests, because a process loops
     /// or a workload restarts it.
     #[must_use]
-    pub fn repeats_unchecked(&self) -> bool {
+    pub(crate) fn repeats_unchecked(&self) -> bool {
         let repeats = self.schedule.is_some() && !self.tool.runs_are_objects();
         let ObjectRef { group, kind, .. } = &self.object;
         let restarts = group == "apps" || kind == "ReplicationController";
@@ -67,7 +67,7 @@ pub enum Tool {
 impl Tool {
     /// Whether every run of a schedule is a separate object, which is judged on creation.
     #[must_use]
-    pub fn runs_are_objects(self) -> bool {
+    pub(crate) fn runs_are_objects(self) -> bool {
         match self {
             Self::ChaosMesh
             | Self::Litmus
@@ -169,7 +169,7 @@ pub enum FaultTarget {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Isolation {
     /// The policy.
-    pub policy: NetworkPolicy,
+    pub(crate) policy: NetworkPolicy,
     /// Class of the connections to check.
     pub ties: DependencyClass,
 }
@@ -200,7 +200,7 @@ pub enum Lifetime {
 impl Lifetime {
     /// Whether the tool ends the fault after a duration.
     #[must_use]
-    pub fn ends(self) -> bool {
+    pub(crate) fn ends(self) -> bool {
         match self {
             Self::For(_) => true,
             Self::Instant | Self::Forever | Self::Never => false,
@@ -267,7 +267,7 @@ pub struct Recurrence {
     /// The schedules as written.
     pub schedules: Vec<String>,
     /// The field that holds them.
-    pub field: String,
+    pub(crate) field: String,
     /// IANA time zone, if the object specifies one.
     pub time_zone: Option<String>,
     /// The shortest time between two runs, over a year.
@@ -288,7 +288,7 @@ pub(super) const EXTREME_DELAY: Duration = Duration::from_secs(10);
 
 /// Percentage of lost or corrupted packets at which replication stops working, so that a pod counts
 /// as cut off.
-pub const EXTREME_LOSS: u32 = 20;
+pub(crate) const EXTREME_LOSS: u32 = 20;
 
 /// Disk usage in percent at which a node starts to evict pods.
 pub(super) const EVICTION_DISK_PERCENT: u32 = 85;

@@ -13,7 +13,7 @@ const IMAGES: &[&str] = &["krkn", "krkn-hub", "kraken", "kraken-hub", "krkn-ai",
 const EXECUTABLES: &[&str] = &["run_kraken.py", "krknctl"];
 
 /// Kinds of the krkn operator that run scenarios.
-pub const RUNS: &[&str] = &["KrknAIRun", "KrknGraphRun", "KrknScenarioRun"];
+pub(crate) const RUNS: &[&str] = &["KrknAIRun", "KrknGraphRun", "KrknScenarioRun"];
 
 /// Kinds of the krkn operator that run nothing.
 const HARMLESS_KINDS: &[&str] = &[

@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 /// Labels that declare a workload or an Argo workflow as chaos. Other common labels also mark victims.
-pub const PROGRAM_LABELS: &[&str] = &["chaos-experiment", "chaos-type"];
+pub(crate) const PROGRAM_LABELS: &[&str] = &["chaos-experiment", "chaos-type"];
 
 /// Labels that declare a network policy as chaos.
-pub const POLICY_LABELS: &[&str] = &["chaos-experiment", "chaos-type", "chaos"];
+pub(crate) const POLICY_LABELS: &[&str] = &["chaos-experiment", "chaos-type", "chaos"];
 
 /// Label values that declare that the object is not chaos.
 pub(crate) const NEGATIVE_VALUES: &[&str] =

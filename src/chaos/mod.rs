@@ -2,8 +2,8 @@
 //! reader per kind.
 
 // Tool-independent model of chaos objects.
-pub mod experiment;
-pub mod target;
+pub(crate) mod experiment;
+pub(crate) mod target;
 mod spillover;
 mod referenced;
 mod recurrence;
@@ -34,9 +34,10 @@ mod writes;
 mod bookkeeping;
 mod accounts;
 
-pub use crate::operators::OPERATORS;
+pub(crate) use crate::operators::OPERATORS;
 pub(crate) use accounts::is_autoscaler;
-pub use accounts::{Accounts, Recognition, TOOLS, is_system_account};
+pub(crate) use accounts::is_system_account;
+pub use accounts::{Accounts, Recognition, TOOLS};
 pub(crate) use accounts::{ControllerTrust, Permission, has_operator_name, has_tool_name};
 pub(crate) use bookkeeping::{
     is_controller_update, may_select_again, recorded_error, recorded_pod, recorded_pods, records,
@@ -45,19 +46,19 @@ pub(crate) use bookkeeping::{
 pub(crate) use chaos_mesh::{POD_RULE_KINDS, PodRules};
 pub(crate) use chaosblade::honors_blade_timeout;
 pub use experiment::{
-    Action, DependencyClass, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Intensity,
-    Isolation, Lifetime, Note, Overlap, Recurrence, Tool,
+    Action, Effect, Experiment, Fault, FaultTarget, Intensity, Lifetime, Overlap, Tool,
 };
-pub use krkn::RUNS as RUNS_OF_KRKN;
+pub(crate) use experiment::{DependencyClass, EXTREME_LOSS, Isolation, Note, Recurrence};
+pub(crate) use krkn::RUNS as RUNS_OF_KRKN;
 pub(crate) use labels::NEGATIVE_VALUES;
-pub use labels::{POLICY_LABELS, PROGRAM_LABELS};
+pub(crate) use labels::{POLICY_LABELS, PROGRAM_LABELS};
 pub(crate) use litmus::{
     StatusCheck, has_random_interval, is_account_of_engine, is_created_for_engine, is_litmus_fault,
     waits_for_recovery,
 };
-pub use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
-pub use parent::{child_creator_account, parent_of};
-pub use raw::read_opened;
+pub(crate) use network_policy::{NetworkPolicy, Peer, Port, PortNumber, Rule};
+pub(crate) use parent::{child_creator_account, parent_of};
+pub(crate) use raw::read_opened;
 pub(crate) use raw::{
     ApiAccess, granted_resources, is_granted, is_granted_on, is_marked as is_labelled_as_chaos,
 };
@@ -66,14 +67,15 @@ pub(crate) use removal::force_note;
 pub use removal::read_removal;
 pub use spillover::Spillover;
 pub use target::{
-    Listing, Mode, NO_EXECUTE, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField,
-    PodQuery, Scaling, Selection, SetGrouping, Taint, Target,
+    Listing, Mode, Namespaces, NodeQuery, NodeTarget, OwnerQuery, Phases, PodField, PodQuery,
+    Selection, SetGrouping, Target,
 };
+pub(crate) use target::{NO_EXECUTE, Scaling, Taint};
 pub(crate) use unsupported::{UNSUPPORTED_KINDS, is_unsupported, saves_state_of_unsupported};
 pub(crate) use workload::{erases_claim, runs_for_audit, writes_to_claim};
-pub use workload::{is_active_fault, is_workload, may_be_live, runs_once};
+pub(crate) use workload::{is_active_fault, is_workload, may_be_live, runs_once};
 pub(crate) use writes::STOP_LABEL;
-pub use writes::{
+pub(crate) use writes::{
     INTERNAL, PAUSE, arms, awaits_schedule, engine_is_busy, executes_fault, forged_change,
     forged_status, is_bookkeeping, is_internal, is_paused, only_suspends, stops,
 };
@@ -276,7 +278,7 @@ pub(crate) fn read_suspicion(
 
 /// Whether updates of this object may be chaos, although the object itself is not.
 #[must_use]
-pub fn acts_by_change(object: &Object) -> bool {
+pub(crate) fn acts_by_change(object: &Object) -> bool {
     CHANGE_READERS.iter().any(|(group, kind, _)| object.is(group, kind))
 }
 
@@ -320,13 +322,13 @@ pub(crate) const TOOL_GROUPS: &[&str] = &[
 
 /// Whether the object belongs to a chaos tool, as opposed to a Kubernetes object that may be chaos.
 #[must_use]
-pub fn is_tool_object(object: &Object) -> bool {
+pub(crate) fn is_tool_object(object: &Object) -> bool {
     TOOL_GROUPS.contains(&object.reference().group.as_str())
 }
 
 /// Whether there is a reader for this API group and kind.
 #[must_use]
-pub fn has_reader(group: &str, kind: &str) -> bool {
+pub(crate) fn has_reader(group: &str, kind: &str) -> bool {
     readers().any(|reader| reader.group == group && [ANY_KIND, kind].contains(&reader.kind))
 }
 
@@ -339,7 +341,7 @@ pub fn live_kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
 /// Whether an object does harm only through the objects that it creates. It is never live itself,
 /// and each of those is judged and counted separately.
 #[must_use]
-pub fn acts_through_others(object: &Object) -> bool {
+pub(crate) fn acts_through_others(object: &Object) -> bool {
     argo::is_argo_kind(object)
 }
 
@@ -348,7 +350,7 @@ const WORKFLOW_LABEL: &str = "chaos-mesh.org/workflow";
 
 /// Returns the name of the Chaos Mesh workflow that an object is labelled as a step of.
 #[must_use]
-pub fn workflow_of(object: &Object) -> Option<&str> {
+pub(crate) fn workflow_of(object: &Object) -> Option<&str> {
     let of_tool = object.reference().group == CHAOS_MESH;
     object.label(WORKFLOW_LABEL).filter(|_| of_tool)
 }
@@ -357,7 +359,7 @@ pub fn workflow_of(object: &Object) -> Option<&str> {
 /// of its WorkflowNodes, describes its steps. Each step is a separate object that is either live
 /// itself or judged on creation.
 #[must_use]
-pub fn is_step_of(object: &Object, other: &ObjectRef) -> bool {
+pub(crate) fn is_step_of(object: &Object, other: &ObjectRef) -> bool {
     let own = object.reference();
     let same_scope = own.group == other.group && own.namespace == other.namespace;
     let describes_step = |workflow: &str| {
@@ -370,7 +372,7 @@ pub fn is_step_of(object: &Object, other: &ObjectRef) -> bool {
 /// unless `user` is the ServiceAccount of that engine. Returns `None` if there is no label to
 /// remove.
 #[must_use]
-pub fn strip_forged_engine_label(
+pub(crate) fn strip_forged_engine_label(
     object: &Object,
     user: &str,
     referenced: &ReferencedObjects,
@@ -385,7 +387,7 @@ pub fn strip_forged_engine_label(
 /// separate objects. For a workflow with a Schedule step, the other steps remain. For any other
 /// recurring experiment, nothing does.
 #[must_use]
-pub fn without_scheduled_faults(mut experiment: Experiment) -> Option<Experiment> {
+pub(crate) fn without_scheduled_faults(mut experiment: Experiment) -> Option<Experiment> {
     if experiment.schedule.is_none() {
         return Some(experiment);
     }
@@ -400,7 +402,7 @@ pub fn without_scheduled_faults(mut experiment: Experiment) -> Option<Experiment
 /// Whether an object is a run of a Schedule that may be a step of `other`. The run does not name
 /// its workflow.
 #[must_use]
-pub fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
+pub(crate) fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
     let own = object.reference();
     let parent = &other.object;
     let same_scope = own.group == parent.group && own.namespace == parent.namespace;
@@ -412,7 +414,7 @@ pub fn may_be_run_in(object: &Object, other: &Experiment) -> bool {
 /// Whether a ChaosEngine is the one that a ChaosSchedule starts. The schedule starts no other while
 /// an engine with its name exists.
 #[must_use]
-pub fn is_engine_of(engine: &Object, schedule: &ObjectRef) -> bool {
+pub(crate) fn is_engine_of(engine: &Object, schedule: &ObjectRef) -> bool {
     let own = engine.reference();
     let named = own.namespace == schedule.namespace && own.name == schedule.name;
     let starts = schedule.group == LITMUS && schedule.kind == "ChaosSchedule";

@@ -9,31 +9,31 @@ use crate::base::selector::LabelSelector;
 /// A NetworkPolicy. In each direction that a policy governs, the pods it selects may communicate
 /// only with peers that one of the policies selecting them allows.
 #[derive(Debug, Clone, PartialEq)]
-pub struct NetworkPolicy {
+pub(crate) struct NetworkPolicy {
     /// Namespace of the policy and of the pods it selects.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name.
-    pub name: String,
+    pub(crate) name: String,
     /// The pods it selects.
-    pub pods: LabelSelector,
+    pub(crate) pods: LabelSelector,
     /// Ingress rules; `None` if the policy does not govern ingress.
-    pub ingress: Option<Vec<Rule>>,
+    pub(crate) ingress: Option<Vec<Rule>>,
     /// Egress rules; `None` if the policy does not govern egress.
-    pub egress: Option<Vec<Rule>>,
+    pub(crate) egress: Option<Vec<Rule>>,
 }
 
 /// Allows traffic with these peers on these ports. An empty list allows all.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Rule {
+pub(crate) struct Rule {
     /// Peers at the other end.
-    pub peers: Vec<Peer>,
+    pub(crate) peers: Vec<Peer>,
     /// Ports of the destination pod.
-    pub ports: Vec<Port>,
+    pub(crate) ports: Vec<Port>,
 }
 
 /// The other end of a connection.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Peer {
+pub(crate) enum Peer {
     /// Pods in the matching namespaces, or in the policy's own if there is no namespace selector.
     Pods {
         /// The `namespaceSelector`.
@@ -52,16 +52,16 @@ pub enum Peer {
 
 /// A port or a range of ports.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Port {
+pub(crate) struct Port {
     /// `TCP`, `UDP` or `SCTP`.
-    pub protocol: String,
+    pub(crate) protocol: String,
     /// Ports of that protocol.
-    pub number: PortNumber,
+    pub(crate) number: PortNumber,
 }
 
 /// The ports that a rule matches.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum PortNumber {
+pub(crate) enum PortNumber {
     /// All ports.
     Any,
     /// An inclusive range.
@@ -90,7 +90,7 @@ impl NetworkPolicy {
     ///
     /// # Errors
     /// Fails if a field has the wrong type or a value that is invalid in a NetworkPolicy.
-    pub fn read(object: &Object) -> Result<Self, Unreadable> {
+    pub(crate) fn read(object: &Object) -> Result<Self, Unreadable> {
         let spec = object.spec();
         let ingress = spec.get("ingress");
         let egress = spec.get("egress");
@@ -112,7 +112,7 @@ impl NetworkPolicy {
 
     /// Whether it blocks anything for the pods it selects.
     #[must_use]
-    pub fn isolates(&self) -> bool {
+    pub(crate) fn isolates(&self) -> bool {
         let blocks = |rules: &Vec<Rule>| !rules.iter().any(Rule::allows_all);
         [&self.ingress, &self.egress].into_iter().flatten().any(blocks)
     }

@@ -14,7 +14,7 @@ const SCHEDULES: &[(&str, &str)] =
 /// a run of. Any user can write that metadata, so it is reliable only from the controller that
 /// creates such objects.
 #[must_use]
-pub fn parent_of(object: &Object, referenced: &ReferencedObjects) -> Option<ObjectRef> {
+pub(crate) fn parent_of(object: &Object, referenced: &ReferencedObjects) -> Option<ObjectRef> {
     let own = object.reference();
     if object.is(LITMUS, "ChaosEngine") {
         let uid = object.label(STOP_LABEL)?;
@@ -38,7 +38,7 @@ pub fn parent_of(object: &Object, referenced: &ReferencedObjects) -> Option<Obje
 /// Returns the ServiceAccount that creates the runs or steps of an object in the documented
 /// installation of its tool. Returns `None` if that is unknown or the object has no runs or steps.
 #[must_use]
-pub fn child_creator_account(object: &ObjectRef) -> Option<&'static str> {
+pub(crate) fn child_creator_account(object: &ObjectRef) -> Option<&'static str> {
     let creates_children = ["Schedule", "Workflow"].contains(&object.kind.as_str());
     (creates_children && object.group == CHAOS_MESH).then_some(CHAOS_MESH_CONTROLLER)
 }

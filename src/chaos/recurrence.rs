@@ -71,7 +71,7 @@ impl Recurrence {
     /// Returns the gap between runs that the victims of a fault with this lifetime need to recover.
     /// Returns `None` if the runs are already that far apart, or never end.
     #[must_use]
-    pub fn required_gap(&self, lifetime: Lifetime) -> Option<Duration> {
+    pub(crate) fn required_gap(&self, lifetime: Lifetime) -> Option<Duration> {
         let needed = match lifetime {
             Lifetime::Instant => ASSUMED_RECOVERY,
             Lifetime::For(duration) => duration.saturating_add(ASSUMED_RECOVERY),

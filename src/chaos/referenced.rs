@@ -51,7 +51,7 @@ impl ReferencedObjects {
     /// Returns the worst case for a workload: no RBAC permissions are known, and there is no
     /// ChaosEngine to account for a Litmus workload.
     #[must_use]
-    pub fn worst_case() -> Self {
+    pub(crate) fn worst_case() -> Self {
         Self { complete_kinds: BTreeSet::from([(LITMUS, "ChaosEngine")]), ..Self::default() }
     }
 
@@ -70,7 +70,7 @@ impl ReferencedObjects {
     /// Returns a copy with `objects` applied, replacing those with the same names. A kind that was
     /// not fully known stays so.
     #[must_use]
-    pub fn with<'o>(&self, objects: impl IntoIterator<Item = &'o Object>) -> Self {
+    pub(crate) fn with<'o>(&self, objects: impl IntoIterator<Item = &'o Object>) -> Self {
         let mut referenced = self.clone();
         for object in objects.into_iter().filter(|it| Self::stores_kind_of(it)) {
             referenced.insert(Arc::new(object.clone()));
@@ -80,17 +80,17 @@ impl ReferencedObjects {
 
     /// Whether objects of this kind are stored.
     #[must_use]
-    pub fn stores_kind_of(object: &Object) -> bool {
+    pub(crate) fn stores_kind_of(object: &Object) -> bool {
         KINDS.iter().any(|(group, kind)| object.is(group, kind))
     }
 
     /// Returns the API group and kind of every stored kind.
-    pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub(crate) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
         KINDS.iter().copied()
     }
 
     /// Stores an object listed from a cluster, replacing any with the same name.
-    pub fn put(&mut self, object: Arc<Object>) {
+    pub(crate) fn put(&mut self, object: Arc<Object>) {
         if let Some(kind) = self.insert(object) {
             self.complete_kinds.insert(kind);
         }
@@ -98,13 +98,13 @@ impl ReferencedObjects {
 
     /// Whether an object with this name is stored.
     #[must_use]
-    pub fn has(&self, reference: &ObjectRef) -> bool {
+    pub(crate) fn has(&self, reference: &ObjectRef) -> bool {
         let kind = (reference.group.as_str(), reference.kind.as_str());
         self.find(kind, &reference.namespace, &reference.name).is_some()
     }
 
     /// Removes an object.
-    pub fn remove(&mut self, reference: &ObjectRef) {
+    pub(crate) fn remove(&mut self, reference: &ObjectRef) {
         let kind = (reference.group.as_str(), reference.kind.as_str());
         self.retain(kind, |namespace, name| {
             (namespace, name) != (&*reference.namespace, &*reference.name)
@@ -112,7 +112,7 @@ impl ReferencedObjects {
     }
 
     /// Replaces all objects of a kind with those in `others`, and marks the kind as fully known.
-    pub fn adopt(&mut self, kind: Kind<'_>, others: &Self) {
+    pub(crate) fn adopt(&mut self, kind: Kind<'_>, others: &Self) {
         if let Some(stored_kind) = KINDS.iter().copied().find(|stored_kind| *stored_kind == kind) {
             let namespaces = others.kinds.get(&stored_kind).cloned();
             self.kinds.insert(stored_kind, namespaces.unwrap_or_default());
@@ -141,7 +141,7 @@ impl ReferencedObjects {
 
     /// Returns a copy in which no RBAC objects are known.
     #[must_use]
-    pub fn without_rbac(&self) -> Self {
+    pub(crate) fn without_rbac(&self) -> Self {
         let mut referenced = self.clone();
         referenced.kinds.retain(|(group, _), _| *group != RBAC_GROUP);
         referenced.complete_kinds.retain(|(group, _)| *group != RBAC_GROUP);
@@ -157,20 +157,20 @@ impl ReferencedObjects {
 
     /// Returns the object with this kind, namespace (empty if cluster-scoped) and name.
     #[must_use]
-    pub fn find(&self, kind: Kind<'_>, namespace: &str, name: &str) -> Option<&Object> {
+    pub(crate) fn find(&self, kind: Kind<'_>, namespace: &str, name: &str) -> Option<&Object> {
         let found = self.of_kind(kind)?.get(namespace)?.get(name);
         found.map(Arc::as_ref)
     }
 
     /// Returns the objects of a kind in one namespace, sorted by name.
-    pub fn within(&self, kind: Kind<'_>, namespace: &str) -> impl Iterator<Item = &Object> {
+    pub(crate) fn within(&self, kind: Kind<'_>, namespace: &str) -> impl Iterator<Item = &Object> {
         let by_name = self.of_kind(kind).and_then(|it| it.get(namespace));
         let objects = by_name.into_iter().flat_map(BTreeMap::values);
         objects.map(Arc::as_ref)
     }
 
     /// Returns the objects of a kind, sorted by namespace and name.
-    pub fn all(&self, kind: Kind<'_>) -> impl Iterator<Item = &Object> {
+    pub(crate) fn all(&self, kind: Kind<'_>) -> impl Iterator<Item = &Object> {
         let namespaces = self.of_kind(kind).into_iter().flat_map(BTreeMap::values);
         namespaces.flat_map(BTreeMap::values).map(Arc::as_ref)
     }

@@ -35,7 +35,7 @@ impl Target {
     /// Whether the pods are those that the tool has already drawn and recorded, so that no mode or
     /// value can reduce them.
     #[must_use]
-    pub fn is_recorded(&self) -> bool {
+    pub(crate) fn is_recorded(&self) -> bool {
         self.mode_field.split('.').eq(RECORDS.iter().copied())
     }
 }
@@ -94,15 +94,15 @@ pub struct PodQuery {
 }
 
 /// The taint effect that evicts running pods.
-pub const NO_EXECUTE: &str = "NoExecute";
+pub(crate) const NO_EXECUTE: &str = "NoExecute";
 
 /// A taint with the effect `NoExecute`.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Taint {
     /// Taint key.
-    pub key: String,
+    pub(crate) key: String,
     /// Taint value.
-    pub value: String,
+    pub(crate) value: String,
 }
 
 /// The namespaces that a query searches.
@@ -161,7 +161,7 @@ pub enum PodField {
 impl PodField {
     /// Whether the field may change between admission and injection.
     #[must_use]
-    pub fn is_volatile(self) -> bool {
+    pub(crate) fn is_volatile(self) -> bool {
         match self {
             Self::Name
             | Self::Namespace
@@ -210,12 +210,12 @@ pub struct OwnerQuery {
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Scaling {
     /// Selector on the labels of the workload itself.
-    pub labels: LabelSelector,
+    pub(crate) labels: LabelSelector,
     /// Percentage of the workloads that are scaled, taken in name order. Rounded down, but at least
     /// one.
-    pub percent: u32,
+    pub(crate) percent: u32,
     /// Number of pods that each workload keeps; the rest are removed. `None` targets every pod.
-    pub keeps: Option<u32>,
+    pub(crate) keeps: Option<u32>,
 }
 
 /// Number of candidates that are drawn from a list. Draws are random, so any candidate may be hit.
@@ -272,7 +272,7 @@ impl Mode {
     /// Returns the largest value for which this mode draws at most `draws` of `listed` entries.
     /// Returns `None` if no positive value does, or if the mode takes no value.
     #[must_use]
-    pub fn max_value_for(self, draws: u64, listed: usize) -> Option<u64> {
+    pub(crate) fn max_value_for(self, draws: u64, listed: usize) -> Option<u64> {
         let listed = u64::try_from(listed).unwrap_or(u64::MAX).max(1);
         let number = match self {
             Self::One | Self::All => return None,

@@ -44,7 +44,7 @@ pub(super) fn read(object: &Object, referenced: &ReferencedObjects) -> ReadResul
 /// Whether a workload may be live chaos, regardless of the objects it refers to: it declares itself
 /// as chaos, disrupts something while it runs, or cannot be read.
 #[must_use]
-pub fn may_be_live(object: &Object) -> bool {
+pub(crate) fn may_be_live(object: &Object) -> bool {
     let labelled = raw::is_marked(object);
     let acts = |it: &Experiment| runs_once(object) && it.faults.iter().any(is_active_fault);
     labelled
@@ -84,14 +84,14 @@ fn has_mount(read: ReadResult) -> bool {
 /// Whether an object runs to completion and is itself responsible for its commands: a Job, or a Pod
 /// without a controller.
 #[must_use]
-pub fn runs_once(object: &Object) -> bool {
+pub(crate) fn runs_once(object: &Object) -> bool {
     object.is("batch", "Job") || object.is("", "Pod") && object.controller().is_none()
 }
 
 /// Whether a fault of a workload is an action. Mounting a PVC is not, because the workload may
 /// never touch it.
 #[must_use]
-pub fn is_active_fault(fault: &Fault) -> bool {
+pub(crate) fn is_active_fault(fault: &Fault) -> bool {
     fault.action != Action::DiskCorruption || !matches!(fault.aim, FaultTarget::Pods(_))
 }
 
@@ -119,7 +119,7 @@ fn concat<T>(mut some: Vec<T>, more: Vec<T>) -> Vec<T> {
 
 /// Whether an object is a Pod or creates Pods.
 #[must_use]
-pub fn is_workload(object: &Object) -> bool {
+pub(crate) fn is_workload(object: &Object) -> bool {
     template(object).is_some()
 }
 

@@ -12,7 +12,7 @@ use super::{
 use crate::base::object::Object;
 
 /// The annotation that pauses an experiment or a Schedule of Chaos Mesh.
-pub const PAUSE: &str = "experiment.chaos-mesh.org/pause";
+pub(crate) const PAUSE: &str = "experiment.chaos-mesh.org/pause";
 /// The annotation that makes Chaos Mesh delete an object without recovery.
 pub(super) const FORCED_CLEANUP: &str = "chaos-mesh.chaos-mesh.org/cleanFinalizer";
 /// The label by which a Chaos Mesh Schedule finds its runs, in any namespace and regardless of
@@ -42,14 +42,15 @@ const SUSPEND_FIELDS: &[(&str, &str)] = &[
 ];
 
 /// Kinds that Chaos Mesh writes for its own use. Written manually, they inject without a selector.
-pub const INTERNAL: &[&str] = &["PodNetworkChaos", "PodIOChaos", "PodHttpChaos", "WorkflowNode"];
+pub(crate) const INTERNAL: &[&str] =
+    &["PodNetworkChaos", "PodIOChaos", "PodHttpChaos", "WorkflowNode"];
 
 /// Spec fields of internal objects that list the faults and their targets.
 pub(super) const RULE_FIELDS: &[&str] = &["actions", "ipsets", "iptables", "rules", "tcs"];
 
 /// Whether only its tool is meant to write this object.
 #[must_use]
-pub fn is_internal(object: &Object) -> bool {
+pub(crate) fn is_internal(object: &Object) -> bool {
     let reference = object.reference();
     reference.group == CHAOS_MESH && INTERNAL.contains(&reference.kind.as_str())
 }
@@ -57,7 +58,7 @@ pub fn is_internal(object: &Object) -> bool {
 /// Returns an error if a new object has a status that would make its tool skip the selector. The
 /// empty values that the tool's own mutating webhook adds are ignored.
 #[must_use]
-pub fn forged_status(object: &Object) -> Option<Unreadable> {
+pub(crate) fn forged_status(object: &Object) -> Option<Unreadable> {
     if engine_is_active(object)
         && let Some(value) = non_empty_at(object, ENGINE_STATUS)
     {
@@ -83,7 +84,7 @@ pub fn forged_status(object: &Object) -> Option<Unreadable> {
 /// Returns an error for a change of records that only the tool may make. The tool would select
 /// again, or hit the pods that the records name.
 #[must_use]
-pub fn forged_change(old: &Object, new: &Object) -> Option<Unreadable> {
+pub(crate) fn forged_change(old: &Object, new: &Object) -> Option<Unreadable> {
     let label = new.label(STOP_LABEL);
     if new.is(LITMUS, "ChaosEngine") && label.is_some() && label != old.label(STOP_LABEL) {
         return Some(Unreadable::new(
@@ -105,7 +106,7 @@ pub fn forged_change(old: &Object, new: &Object) -> Option<Unreadable> {
 /// Whether an update that leaves the spec unchanged lets an experiment act: it is resumed or about
 /// to be, it runs again, its fault is about to be orphaned, or a workload opts in to chaos.
 #[must_use]
-pub fn arms(old: &Object, new: &Object) -> bool {
+pub(crate) fn arms(old: &Object, new: &Object) -> bool {
     match old.reference().group.as_str() {
         CHAOS_MESH => {
             let unpaused = is_paused(old) && !is_paused(new);
@@ -134,7 +135,7 @@ pub fn arms(old: &Object, new: &Object) -> bool {
 /// `status.engineStatus`, which would forge its state. Other changes are judged when the experiment
 /// is resumed.
 #[must_use]
-pub fn stops(old: &Object, new: &Object) -> bool {
+pub(crate) fn stops(old: &Object, new: &Object) -> bool {
     if new.reference().group == argo::GROUP {
         return halts(old, new);
     }
@@ -165,7 +166,7 @@ fn only_removes_rules(old: &Object, new: &Object) -> bool {
 /// Whether an update only suspends a workload or scales it to zero. When it is resumed, its spec or
 /// its pods are judged.
 #[must_use]
-pub fn only_suspends(old: &Object, new: &Object) -> bool {
+pub(crate) fn only_suspends(old: &Object, new: &Object) -> bool {
     let group = new.reference().group.as_str();
     let is_suspending = |value: &Value| value.as_bool() == Some(true) || value.as_u64() == Some(0);
     let suspends = |(of, key): &&(&str, &str)| {
@@ -179,7 +180,7 @@ pub fn only_suspends(old: &Object, new: &Object) -> bool {
 /// Whether an update by a tool's ServiceAccount may be the injection or recovery of a fault that
 /// was already judged: a change of a pod's image, a node's taints or a replica count.
 #[must_use]
-pub fn executes_fault(old: &Object, new: &Object) -> bool {
+pub(crate) fn executes_fault(old: &Object, new: &Object) -> bool {
     let scales = new.reference().group == "apps" && changes_only(&["replicas"], old, new);
     new.is("", "Pod") || new.is("", "Node") || scales && !arms(old, new)
 }
@@ -188,7 +189,7 @@ pub fn executes_fault(old: &Object, new: &Object) -> bool {
 /// Litmus stops engines and drops unknown fields from their specs, which does not change what they
 /// do. Spec changes by other tools' controllers are assumed to be their own.
 #[must_use]
-pub fn is_bookkeeping(old: &Object, new: &Object) -> bool {
+pub(crate) fn is_bookkeeping(old: &Object, new: &Object) -> bool {
     let is_other_tool = new.reference().group != LITMUS;
     // A ChaosExperiment has no faults of its own, whatever it makes engines do, and Litmus stores
     // no state in it.
@@ -214,7 +215,7 @@ pub(super) fn read_without_notes(object: &Object) -> Result<Option<Experiment>, 
 /// status. An engine that is stopped while running continues until the operator has found all its
 /// objects.
 #[must_use]
-pub fn engine_is_busy(object: &Object) -> bool {
+pub(crate) fn engine_is_busy(object: &Object) -> bool {
     let is_engine = object.is(LITMUS, "ChaosEngine");
     is_engine
         && (engine_is_active(object) || string_at(object, ENGINE_STATUS) == Some("initialized"))
@@ -241,7 +242,7 @@ fn changes_only(keys: &[&str], old: &Object, new: &Object) -> bool {
 
 /// Whether an object has the Chaos Mesh pause annotation.
 #[must_use]
-pub fn is_paused(object: &Object) -> bool {
+pub(crate) fn is_paused(object: &Object) -> bool {
     object.annotation(PAUSE) == Some("true")
 }
 
@@ -257,7 +258,7 @@ fn is_adopted_by_schedule(old: &Object, new: &Object) -> bool {
 /// Resuming a Schedule is judged only on the runs that it creates, not on other objects with its
 /// label.
 #[must_use]
-pub fn awaits_schedule(object: &Object) -> bool {
+pub(crate) fn awaits_schedule(object: &Object) -> bool {
     let reference = object.reference();
     let is_experiment = reference.group == CHAOS_MESH && reference.kind != "Schedule";
     let is_run = object.controller().is_some();

@@ -17,9 +17,6 @@ use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::{Outcome, columns};
 use crate::cluster::k8s::request_timeout;
 
-pub use super::commands::completions::CompletionsArgs;
-pub use super::commands::man::ManArgs;
-
 /// File name under which kubectl finds the plugin.
 const PLUGIN: &str = "kubectl-firebreak";
 /// File name under which kubectl finds the completion of the plugin.

@@ -14,7 +14,7 @@ pub mod commands;
 mod flags;
 mod help;
 mod completion;
-pub mod invocation;
+pub(crate) mod invocation;
 
 use std::io::Write;
 use std::process::ExitCode;
@@ -67,7 +67,7 @@ use terminal::other_context::{ObservingWriter, has_printed_bare_command};
 use terminal::output::ConvertingWriter;
 use terminal::sanitize::print_diagnostic;
 
-pub use terminal::{Format, Outcome};
+pub(crate) use terminal::Outcome;
 
 /// Keeps your own tools from taking down your databases on Kubernetes
 #[derive(Debug, Parser)]

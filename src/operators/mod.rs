@@ -88,14 +88,15 @@ macro_rules! joined {
 /// ServiceAccount names of database operators, from their manifests and charts. They may be in any
 /// namespace. Operators are free to act on their databases: one that cannot replace a pod never
 /// finishes a rollout and leaves the database half updated.
-pub const OPERATORS: &[&str] = joined!("", |operator| operator.service_accounts);
+pub(crate) const OPERATORS: &[&str] = joined!("", |operator| operator.service_accounts);
 
 /// API group and kind of the companion objects, which schedule backups separately from the database
 /// object.
-pub const COMPANIONS: &[(&str, &str)] = joined!(("", ""), |operator| match &operator.dialect {
-    Some(dialect) => dialect.extras.companion_kinds,
-    None => &[],
-});
+pub(crate) const COMPANIONS: &[(&str, &str)] =
+    joined!(("", ""), |operator| match &operator.dialect {
+        Some(dialect) => dialect.extras.companion_kinds,
+        None => &[],
+    });
 
 #[cfg(test)]
 mod tests {

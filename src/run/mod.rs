@@ -14,12 +14,12 @@ pub mod replication;
 pub(crate) mod clients;
 pub(crate) mod sql_endpoint;
 pub mod state;
-pub mod tick;
+pub(crate) mod tick;
 
 pub mod pin;
 
 pub mod native;
-pub mod tool;
+pub(crate) mod tool;
 pub(crate) mod restore;
 pub mod sanctioned;
 pub(crate) mod target;
@@ -34,7 +34,8 @@ pub(crate) mod narrative;
 pub(crate) mod series;
 pub(crate) mod suite;
 
-pub mod advance;
+pub(crate) mod advance;
 pub(crate) mod supervise;
 
-pub use advance::{Step, advance};
+pub(crate) use advance::Step;
+pub use advance::advance;

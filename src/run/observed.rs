@@ -66,7 +66,7 @@ pub enum Observation<T> {
 
 impl<T> Observation<T> {
     /// Returns the value if it was observed.
-    pub fn value(&self) -> Option<&T> {
+    pub(crate) fn value(&self) -> Option<&T> {
         match self {
             Self::Seen(it) => Some(it),
             Self::Blind(_) => None,
@@ -108,13 +108,13 @@ pub struct RunSubject {
 impl RunSubject {
     /// Returns the number of ready, writable members, or `None` if the primary is not reported.
     #[must_use]
-    pub fn writers(&self) -> Option<usize> {
+    pub(crate) fn writers(&self) -> Option<usize> {
         let writers = self.members.iter().filter(|it| it.primary && it.ready);
         self.has_primary.then(|| writers.count())
     }
 
     /// Sets the health that the members report. Their lag replaces that from the operator.
-    pub fn set_replication(&mut self, health: ReplicationHealth) {
+    pub(crate) fn set_replication(&mut self, health: ReplicationHealth) {
         self.lag = health.lag.as_ref().map(|(_, lag)| *lag).or(self.lag);
         self.replication = Some(health);
     }
@@ -146,14 +146,14 @@ impl RunSubject {
 
     /// Returns the number of ready members.
     #[must_use]
-    pub fn ready(&self) -> u32 {
+    pub(crate) fn ready(&self) -> u32 {
         let ready = self.members.iter().filter(|it| it.ready).count();
         u32::try_from(ready).unwrap_or(u32::MAX)
     }
 
     /// Returns a message if too few members would stay ready once those matching `is_hit` are hit.
     #[must_use]
-    pub fn too_few_without(&self, is_hit: impl Fn(&Member) -> bool) -> Option<String> {
+    pub(crate) fn too_few_without(&self, is_hit: impl Fn(&Member) -> bool) -> Option<String> {
         let remaining = self.members.iter().filter(|it| it.ready && !is_hit(it));
         let remaining = u32::try_from(remaining.count()).unwrap_or(u32::MAX);
         let minimum = self.minimum;
@@ -164,7 +164,7 @@ impl RunSubject {
 
     /// Returns the member with this namespace and name, regardless of its UID.
     #[must_use]
-    pub fn member(&self, namespace: &str, name: &str) -> Option<&Member> {
+    pub(crate) fn member(&self, namespace: &str, name: &str) -> Option<&Member> {
         let mut all = self.members.iter();
         all.find(|it| it.namespace == namespace && it.name == name)
     }
@@ -294,7 +294,7 @@ pub enum ToolState {
 impl ToolState {
     /// Whether the tool reports that nothing of the fault remains.
     #[must_use]
-    pub fn is_over(&self) -> bool {
+    pub(crate) fn is_over(&self) -> bool {
         match self {
             Self::Over | Self::Stopped | Self::Void => true,
             Self::Beginning | Self::InEffect | Self::Failed(_) => false,

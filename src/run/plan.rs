@@ -39,51 +39,51 @@ const VISIBLE_ACTIONS: [Action; 6] = [
 #[derive(Debug, Clone, PartialEq)]
 pub struct Plan {
     /// Maximum delay between the tick and the start of the run, including jitter.
-    pub starting_deadline: Duration,
+    pub(crate) starting_deadline: Duration,
     /// Time for which all checks must pass before injection.
     pub stable_before: Duration,
     /// Timeout of the `Preflight` phase.
     pub preflight: Duration,
     /// Maximum replication lag before injection.
-    pub max_lag: Duration,
+    pub(crate) max_lag: Duration,
     /// Whether the spec sets `max_lag` explicitly.
     pub lag_matters: bool,
     /// Policy for taking a backup before injection.
-    pub backup: PreRunBackup,
+    pub(crate) backup: PreRunBackup,
     /// Maximum age of the latest backup.
     pub max_age: Option<Duration>,
     /// Timeout for taking a backup.
-    pub backup_within: Duration,
+    pub(crate) backup_within: Duration,
     /// Timeout for selecting and reserving targets.
-    pub reserve_within: Duration,
+    pub(crate) reserve_within: Duration,
     /// Timeout for creating the chaos object.
-    pub create_within: Duration,
+    pub(crate) create_within: Duration,
     /// Additional timeout for observing the fault's effect.
-    pub confirm_within: Duration,
+    pub(crate) confirm_within: Duration,
     /// Duration of the fault; `None` if it is instantaneous.
     pub lasts: Option<Duration>,
     /// Whether the chaos tool ends the fault after its duration. Otherwise firebreak does.
     pub ends_itself: bool,
     /// Time by which the fault may overrun its duration.
-    pub grace: Duration,
+    pub(crate) grace: Duration,
     /// Evidence that confirms the injection.
     pub evidence: InjectionEvidence,
     /// Maximum time without a writable member.
-    pub max_no_primary: Duration,
+    pub(crate) max_no_primary: Duration,
     /// Maximum time without a successful observation before the run is aborted.
-    pub blind: Duration,
+    pub(crate) blind: Duration,
     /// Polling interval while the fault is in effect.
-    pub watch: Duration,
+    pub(crate) watch: Duration,
     /// Time after which a fault that does not end is reported as stuck.
-    pub stuck_after: Duration,
+    pub(crate) stuck_after: Duration,
     /// Point from which recovery time is measured.
-    pub clock: RecoveryStart,
+    pub(crate) clock: RecoveryStart,
     /// Time allowed for recovery.
     pub recovery: Duration,
     /// Time for which all checks must pass to count as recovered.
-    pub stable_after: Duration,
+    pub(crate) stable_after: Duration,
     /// Polling interval during recovery.
-    pub poll: Duration,
+    pub(crate) poll: Duration,
 }
 
 /// Evidence that a fault is in effect, in addition to its tool's report.
@@ -141,13 +141,13 @@ impl Plan {
 
     /// Returns the maximum duration of a run, measured from its tick.
     #[must_use]
-    pub fn max_duration(&self) -> Duration {
+    pub(crate) fn max_duration(&self) -> Duration {
         self.max_remaining(RunPhase::Pending)
     }
 
     /// Returns the maximum remaining duration of a run that is in `phase`.
     #[must_use]
-    pub fn max_remaining(&self, phase: RunPhase) -> Duration {
+    pub(crate) fn max_remaining(&self, phase: RunPhase) -> Duration {
         let parts = [
             (RunPhase::Preflight, self.preflight),
             (RunPhase::BackingUp, self.backup_timeout()),
@@ -166,7 +166,7 @@ impl Plan {
     /// Returns the maximum time from the tick to the injection, if every earlier phase uses its
     /// full timeout.
     #[must_use]
-    pub fn max_time_to_injection(&self) -> Duration {
+    pub(crate) fn max_time_to_injection(&self) -> Duration {
         // A long stability period is sampled rarely, so its completion may be noticed only after
         // the timeout.
         let preflight = self.preflight.saturating_add(self.stable_before);
@@ -185,7 +185,7 @@ impl Plan {
 
     /// Returns the declared duration of the fault, or a short watch period if it is instantaneous.
     #[must_use]
-    pub fn active_duration(&self) -> Duration {
+    pub(crate) fn active_duration(&self) -> Duration {
         self.lasts.unwrap_or(INSTANT_FAULT_WATCH)
     }
 }

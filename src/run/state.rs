@@ -8,9 +8,9 @@ use crate::api::experiment::run::ExperimentRunSpec;
 use crate::api::experiment::status::ExperimentRunStatus;
 
 /// Finalizer that keeps a run until it is closed.
-pub const FINALIZER: &str = "firebreak.dev/run";
+pub(crate) const FINALIZER: &str = "firebreak.dev/run";
 /// Annotation of a run that records why a user aborted it.
-pub const STOP_REASON: &str = "firebreak.dev/stop-reason";
+pub(crate) const STOP_REASON: &str = "firebreak.dev/stop-reason";
 
 /// Maximum length of a backup name. Operators may append a 15-character timestamp and use the
 /// result as a label value, which is limited to 63.
@@ -50,14 +50,14 @@ pub struct Run {
 /// Returns the time at which a run is due: its tick, or its creation time if it was started
 /// manually.
 #[must_use]
-pub fn due(spec: &ExperimentRunSpec, created: Timestamp) -> Timestamp {
+pub(crate) fn due(spec: &ExperimentRunSpec, created: Timestamp) -> Timestamp {
     spec.tick.map_or(created, |tick| tick.0)
 }
 
 impl Run {
     /// Returns the reference with which objects created for this run are marked.
     #[must_use]
-    pub fn identity(&self) -> RunRef<'_> {
+    pub(crate) fn identity(&self) -> RunRef<'_> {
         RunRef {
             namespace: &self.namespace,
             name: &self.name,
@@ -68,7 +68,7 @@ impl Run {
 
     /// Returns the name of the backup that the run requests.
     #[must_use]
-    pub fn backup_name(&self) -> String {
+    pub(crate) fn backup_name(&self) -> String {
         let recorded = self.status.backup.as_ref().and_then(|it| it.name.clone());
         recorded.unwrap_or_else(|| derive_backup_name(&self.name, &self.uid))
     }

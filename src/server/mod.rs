@@ -8,4 +8,4 @@ pub mod recording;
 pub mod webhook;
 pub mod controller;
 pub mod manifests;
-pub mod process;
+pub(crate) mod process;

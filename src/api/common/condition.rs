@@ -9,27 +9,27 @@ use super::values::Rfc3339Time;
 /// One aspect of the current state of a resource.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct Condition {
+pub(crate) struct Condition {
     /// Type of the condition, such as `Ready`.
     #[serde(rename = "type")]
-    pub type_: String,
+    pub(crate) type_: String,
     /// Status of the condition: `True` or `False`.
-    pub status: String,
+    pub(crate) status: String,
     /// Machine-readable reason for the status.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Human-readable explanation of the status.
-    pub message: String,
+    pub(crate) message: String,
     /// Generation of the object that the condition was computed from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub observed_generation: Option<i64>,
+    pub(crate) observed_generation: Option<i64>,
     /// Time at which the status last changed.
-    pub last_transition_time: Rfc3339Time,
+    pub(crate) last_transition_time: Rfc3339Time,
 }
 
 impl Condition {
     /// Creates a condition whose last transition time is `now`.
     #[must_use]
-    pub fn with_status(
+    pub(crate) fn with_status(
         type_: &str,
         is_true: bool,
         reason: &str,
@@ -52,7 +52,7 @@ impl Condition {
 
     /// Keeps the transition time of a previous condition that has the same type and status.
     #[must_use]
-    pub fn preserve_transition_time(mut self, before: &[Self]) -> Self {
+    pub(crate) fn preserve_transition_time(mut self, before: &[Self]) -> Self {
         let same = |old: &&Self| old.type_ == self.type_ && old.status == self.status;
         if let Some(old) = before.iter().find(same) {
             self.last_transition_time = old.last_transition_time;

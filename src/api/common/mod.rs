@@ -1,5 +1,5 @@
 //! Values and schema helpers that several custom resources share.
 
-pub mod condition;
+pub(crate) mod condition;
 pub(crate) mod namespaces;
 pub mod values;

@@ -177,7 +177,7 @@ impl StringValue for Rfc3339Time {
 
 /// The name of an action.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct ActionName(pub Action);
+pub(crate) struct ActionName(pub Action);
 
 impl StringValue for ActionName {
     const EXPECTED: &'static str =
@@ -195,7 +195,7 @@ impl StringValue for ActionName {
 
 /// The name of an effect.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub struct EffectName(pub Effect);
+pub(crate) struct EffectName(pub Effect);
 
 impl EffectName {
     const ALL: [Effect; 4] = [Effect::Degraded, Effect::Isolated, Effect::Down, Effect::Corrupting];
@@ -216,7 +216,7 @@ impl StringValue for EffectName {
 
 /// The violations that an exemption lifts: a reason, or the name of a limit or rule.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Permit(pub String);
+pub(crate) struct Permit(pub String);
 
 impl StringValue for Permit {
     const EXPECTED: &'static str =
@@ -245,7 +245,7 @@ impl Count {
 
     /// Returns the number of pods for a group of `size` pods.
     #[must_use]
-    pub fn of(self, size: u32) -> u32 {
+    pub(crate) fn of(self, size: u32) -> u32 {
         match self {
             Self::Pods(pods) => pods,
             Self::Percent(percent) => {

@@ -11,17 +11,17 @@ use crate::api::common::values::DurationString;
 pub struct ObjectivesSpec {
     /// Maximum total downtime.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_downtime: Option<DurationString>,
+    pub(crate) max_downtime: Option<DurationString>,
     /// Minimum share of the time without downtime, as a percentage such as `99.9`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 0, max = 100))]
-    pub min_availability: Option<f64>,
+    pub(crate) min_availability: Option<f64>,
     /// Maximum 99th percentile of latency.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_latency: Option<DurationString>,
+    pub(crate) max_latency: Option<DurationString>,
     /// Maximum time from the first lost write to the last: the RPO. By default, any lost write fails the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_data_loss: Option<DurationString>,
+    pub(crate) max_data_loss: Option<DurationString>,
 }
 
 /// The load of an experiment.
@@ -30,16 +30,16 @@ pub struct ObjectivesSpec {
 pub struct LoadSpec {
     /// Number of connections that are held open.
     #[schemars(range(min = 1, max = 16))]
-    pub connections: u32,
+    pub(crate) connections: u32,
     /// Maximum rate of all these connections together.
     #[schemars(range(min = 1, max = 100))]
-    pub writes_per_second: u32,
+    pub(crate) writes_per_second: u32,
 }
 
 /// What the safety probes saw from injection until the run ended.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct ClientsStatus {
+pub(crate) struct ClientsStatus {
     /// Total downtime of the client that had the most.
     pub(crate) downtime_seconds: f64,
     /// Share of the time without that downtime, from 0 to 100.
@@ -64,7 +64,7 @@ pub struct ClientsStatus {
 /// What one SQL client saw.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct ConnectionStatus {
+pub(crate) struct ConnectionStatus {
     /// Total time in which its statements failed or stalled.
     pub(crate) downtime_seconds: f64,
     /// Seconds from injection until its longest outage ended.
@@ -75,7 +75,7 @@ pub struct ConnectionStatus {
 /// The fate of the rows that the probes wrote.
 #[derive(Debug, Clone, Copy, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct WritesStatus {
+pub(crate) struct WritesStatus {
     /// Number of writes that the database acknowledged, including those before the fault.
     pub(crate) acknowledged: u64,
     /// Number of those that are missing.

@@ -3,11 +3,11 @@
 pub(crate) mod clients;
 pub mod native;
 pub mod probe;
-pub mod recovery;
-pub mod restore;
+pub(crate) mod recovery;
+pub(crate) mod restore;
 pub mod run;
 pub mod sanctioned;
-pub mod series;
+pub(crate) mod series;
 mod sql;
 pub mod status;
 pub mod suite;

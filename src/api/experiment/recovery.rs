@@ -13,34 +13,34 @@ use crate::base::calendar::format_measured;
 #[serde(rename_all = "camelCase")]
 pub struct RecoveryStatus {
     /// Time from which recovery is measured.
-    pub clock_start: Rfc3339Time,
+    pub(crate) clock_start: Rfc3339Time,
     /// Time by which the target must have recovered.
-    pub deadline: Rfc3339Time,
+    pub(crate) deadline: Rfc3339Time,
     /// Time of the last observation in which a check failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub last_bad: Option<Rfc3339Time>,
     /// Time of the first observation since which all checks have passed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub first_good: Option<Rfc3339Time>,
+    pub(crate) first_good: Option<Rfc3339Time>,
     /// Time of the last observation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_sample: Option<Rfc3339Time>,
+    pub(crate) last_sample: Option<Rfc3339Time>,
     /// Longest gap between two observations, in seconds. Set only if a gap was too long to measure
     /// recovery reliably.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub blind_seconds: Option<u64>,
+    pub(crate) blind_seconds: Option<u64>,
     /// Lower and upper bound of the recovery time, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub seconds: Option<BoundsStatus>,
+    pub(crate) seconds: Option<BoundsStatus>,
     /// Lower and upper bound of the recovery time, in milliseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub milliseconds: Option<BoundsStatus>,
+    pub(crate) milliseconds: Option<BoundsStatus>,
     /// Recovery time as a human-readable range, such as `12.4-12.9s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub took: Option<String>,
     /// Checks and probes that did not pass in the last observation.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub missing: Vec<String>,
+    pub(crate) missing: Vec<String>,
 }
 
 impl RecoveryStatus {
@@ -59,11 +59,11 @@ impl RecoveryStatus {
 
 /// Lower and upper bound of a value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub struct BoundsStatus {
+pub(crate) struct BoundsStatus {
     /// Lower bound.
-    pub low: u64,
+    pub(crate) low: u64,
     /// Upper bound.
-    pub high: u64,
+    pub(crate) high: u64,
 }
 
 impl BoundsStatus {
@@ -98,11 +98,11 @@ impl BoundsStatus {
 pub struct WorstObservedStatus {
     /// Highest replication lag, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub lag_seconds: Option<f64>,
+    pub(crate) lag_seconds: Option<f64>,
     /// Number of times that more than one member accepted writes. Set only if member roles are
     /// reported.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub split_brains: Option<u64>,
+    pub(crate) split_brains: Option<u64>,
     /// Seconds from injection until a different member was first observed as the only primary.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub role_change_seconds: Option<f64>,
@@ -111,47 +111,47 @@ pub struct WorstObservedStatus {
 /// Measurements of a run. Values that could not be measured are omitted.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct ResilienceMetrics {
+pub(crate) struct ResilienceMetrics {
     /// Seconds from injection until a member or a probe showed the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub time_to_detection_seconds: Option<f64>,
+    pub(crate) time_to_detection_seconds: Option<f64>,
     /// Upper bound of the seconds from `recovery.clockStart` until recovery.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub time_to_recovery_seconds: Option<f64>,
+    pub(crate) time_to_recovery_seconds: Option<f64>,
     /// Size of the probe's lost rows. `clients.writes` has their number, and the time that they span.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub data_loss_bytes: Option<u64>,
+    pub(crate) data_loss_bytes: Option<u64>,
     /// Seconds during which no write was possible, or a probe had no successful response.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub downtime_seconds: Option<f64>,
+    pub(crate) downtime_seconds: Option<f64>,
     /// Number of failed probe requests.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub failed_requests: Option<u64>,
+    pub(crate) failed_requests: Option<u64>,
     /// Fraction of probe requests that succeeded, from 0 to 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub success_rate: Option<f64>,
+    pub(crate) success_rate: Option<f64>,
     /// Median probe latency, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub latency_p50_seconds: Option<f64>,
+    pub(crate) latency_p50_seconds: Option<f64>,
     /// 99th percentile of probe latency, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub latency_p99_seconds: Option<f64>,
+    pub(crate) latency_p99_seconds: Option<f64>,
     /// Fraction by which the rate of successful probe requests dropped compared with before the
     /// fault, from 0 to 1. Measured from injection until the fault ends, and for at least 30
     /// seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub throughput_drop_ratio: Option<f64>,
+    pub(crate) throughput_drop_ratio: Option<f64>,
     /// Highest replication lag, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub replication_lag_seconds: Option<f64>,
+    pub(crate) replication_lag_seconds: Option<f64>,
     /// Number of times that more than one member accepted writes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub split_brain_events: Option<u64>,
+    pub(crate) split_brain_events: Option<u64>,
     /// Upper bound of the seconds from injection until another member accepted a write. Without a
     /// write probe, until it was reported as the primary.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub role_change_seconds: Option<f64>,
+    pub(crate) role_change_seconds: Option<f64>,
     /// Whether data was lost, duplicated or inconsistent between members.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub data_inconsistent: Option<bool>,
+    pub(crate) data_inconsistent: Option<bool>,
 }

@@ -11,75 +11,75 @@ use crate::api::common::values::{DurationString, Rfc3339Time};
 /// Restores a backup into a scratch instance, checks its data, and deletes it.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct RestoreSpec {
+pub(crate) struct RestoreSpec {
     /// Time to restore to. By default, everything that was backed up and archived is restored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub point_in_time: Option<Rfc3339Time>,
+    pub(crate) point_in_time: Option<Rfc3339Time>,
     /// Restore to this long before the run. Excludes `pointInTime`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub ago: Option<DurationString>,
+    pub(crate) ago: Option<DurationString>,
     /// Time allowed until the instance is up. Defaults to `1h`, or to twice `rto` if that is longer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub timeout: Option<DurationString>,
+    pub(crate) timeout: Option<DurationString>,
     /// Time for which a pod may be unschedulable, be refused, or fail to pull its image. Defaults
     /// to `2m`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub scheduling_timeout: Option<DurationString>,
+    pub(crate) scheduling_timeout: Option<DurationString>,
     /// Recovery time objective: the run fails if the instance takes longer to come up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub rto: Option<DurationString>,
+    pub(crate) rto: Option<DurationString>,
     /// Recovery point objective: the run fails if the recovered data is older.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub rpo: Option<DurationString>,
+    pub(crate) rpo: Option<DurationString>,
     /// Query that returns the time of the newest recovered data, as a timestamp or in seconds since
     /// 1970. A timestamp without a zone is in UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 4096))]
-    pub data_time_query: Option<String>,
+    pub(crate) data_time_query: Option<String>,
     /// Queries that must return the expected values.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
-    pub assertions: Vec<AssertionSpec>,
+    pub(crate) assertions: Vec<AssertionSpec>,
     /// Login for the queries. `host` must be omitted. The other fields have the defaults of an SQL
     /// probe.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub sql: Option<SqlSpec>,
+    pub(crate) sql: Option<SqlSpec>,
     /// StorageClass of an operator's scratch volumes. Defaults to that of the database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
-    pub storage_class: Option<String>,
+    pub(crate) storage_class: Option<String>,
     /// Spec of a Job whose pod is the scratch instance. Only its `template` is used. Required
     /// unless the database belongs to CloudNativePG, Crunchy Postgres or Percona XtraDB Cluster.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(schema_with = "verbatim")]
-    pub job: Option<Value>,
+    pub(crate) job: Option<Value>,
 }
 
 /// A query that returns one value. Without `equals`, `min` and `max`, the value must be true or 1.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct AssertionSpec {
+pub(crate) struct AssertionSpec {
     /// Name of the assertion, unique within the drill.
     #[schemars(length(min = 1, max = 63))]
-    pub name: String,
+    pub(crate) name: String,
     /// The query.
     #[schemars(length(min = 1, max = 4096))]
-    pub query: String,
+    pub(crate) query: String,
     /// Expected value, as text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 256))]
-    pub equals: Option<String>,
+    pub(crate) equals: Option<String>,
     /// Lowest accepted number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub min: Option<f64>,
+    pub(crate) min: Option<f64>,
     /// Highest accepted number.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max: Option<f64>,
+    pub(crate) max: Option<f64>,
 }
 
 /// The way in which a drill restores.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum RestoreMethod {
+pub(crate) enum RestoreMethod {
     /// A CloudNativePG Cluster.
     CloudNativePG,
     /// A Crunchy PostgresCluster.
@@ -93,50 +93,50 @@ pub enum RestoreMethod {
 /// Progress and measurements of a restore drill.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct RestoreStatus {
+pub(crate) struct RestoreStatus {
     /// The way in which the backup is restored.
-    pub method: RestoreMethod,
+    pub(crate) method: RestoreMethod,
     /// Name of the scratch instance.
-    pub instance: String,
+    pub(crate) instance: String,
     /// The database whose backup is restored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub source: Option<RestoreSource>,
+    pub(crate) source: Option<RestoreSource>,
     /// Time at which the restore started.
-    pub started_at: Rfc3339Time,
+    pub(crate) started_at: Rfc3339Time,
     /// Time that is restored to. Absent for the latest backup.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub point_in_time: Option<Rfc3339Time>,
+    pub(crate) point_in_time: Option<Rfc3339Time>,
     /// Completion time of the latest backup that the operator can restore from, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub backup_finished_at: Option<Rfc3339Time>,
+    pub(crate) backup_finished_at: Option<Rfc3339Time>,
     /// Whether the instance was observed to exist. It is never created a second time.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub created: bool,
+    pub(crate) created: bool,
     /// What the run is waiting for.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub waiting_for: Option<String>,
+    pub(crate) waiting_for: Option<String>,
     /// Seconds from `startedAt` until the instance was up.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub restore_seconds: Option<u64>,
+    pub(crate) restore_seconds: Option<u64>,
     /// Time of the newest recovered data, according to `dataTimeQuery`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub data_time: Option<Rfc3339Time>,
+    pub(crate) data_time: Option<Rfc3339Time>,
     /// Seconds from `dataTime` until `pointInTime`, or else until `startedAt`. Without `dataTime`,
     /// it is an upper bound from `backupFinishedAt`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub data_age_seconds: Option<u64>,
+    pub(crate) data_age_seconds: Option<u64>,
 }
 
 /// The object that represents a database: its operator's custom resource, or else its workload.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct RestoreSource {
+pub(crate) struct RestoreSource {
     /// API version of the object, including the group.
-    pub api_version: String,
+    pub(crate) api_version: String,
     /// Kind of the object.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Name of the object.
-    pub name: String,
+    pub(crate) name: String,
     /// UID of the object.
-    pub uid: String,
+    pub(crate) uid: String,
 }

@@ -137,13 +137,13 @@ pub struct SanctionedExperimentSpec {
 impl SanctionedExperimentSpec {
     /// Returns the targeted database or workload.
     #[must_use]
-    pub fn subject(&self) -> Option<&SubjectSpec> {
+    pub(crate) fn subject(&self) -> Option<&SubjectSpec> {
         self.database.as_ref().or(self.workload.as_ref())
     }
 
     /// Returns the restore drill, if the experiment is one.
     #[must_use]
-    pub fn restore(&self) -> Option<&RestoreSpec> {
+    pub(crate) fn restore(&self) -> Option<&RestoreSpec> {
         self.native.as_ref()?.restore.as_deref()
     }
 }
@@ -166,13 +166,13 @@ pub struct SubjectSpec {
     /// Part of the resource, such as a replica set, if one resource represents several databases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
-    pub unit: Option<String>,
+    pub(crate) unit: Option<String>,
 }
 
 impl SubjectSpec {
     /// Returns the kind, and the API group if one is specified.
     #[must_use]
-    pub fn kind_and_group(&self) -> (&str, Option<&str>) {
+    pub(crate) fn kind_and_group(&self) -> (&str, Option<&str>) {
         match self.kind.split_once('.') {
             Some((kind, group)) => (kind, Some(group)),
             None => (&self.kind, None),
@@ -198,11 +198,11 @@ pub enum TargetRole {
 pub struct TickSpec {
     /// Five cron fields such as `0 10 * * 2`, a name such as `@weekly`, or `@every 24h`.
     #[schemars(length(min = 1, max = 256))]
-    pub schedule: String,
+    pub(crate) schedule: String,
     /// IANA time zone. Defaults to `UTC`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
-    pub time_zone: Option<String>,
+    pub(crate) time_zone: Option<String>,
 }
 
 /// Behaviour when a tick is due while another run is open.
@@ -235,16 +235,16 @@ pub enum ApprovalPolicy {
 pub struct PreflightSpec {
     /// Time for which the database must be observed as continuously healthy. Defaults to `45s`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub stable_for: Option<DurationString>,
+    pub(crate) stable_for: Option<DurationString>,
     /// Maximum replication lag. Defaults to `10s`, checked only if lag is reported. If set
     /// explicitly, a run is skipped when lag is not reported. Lag is known if the experiment has an
     /// `sql` probe, and for a MariaDB with replication.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_lag: Option<DurationString>,
+    pub(crate) max_lag: Option<DurationString>,
     /// Probes that must succeed before injection.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
-    pub probes: Vec<ProbeSpec>,
+    pub(crate) probes: Vec<ProbeSpec>,
 }
 
 /// Backup requirements before a fault is injected.
@@ -286,15 +286,15 @@ pub struct SafetySpec {
     /// from injection until recovery. Defaults to `60s`, or to `objectives.maxDowntime` if that is
     /// longer.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_no_primary: Option<DurationString>,
+    pub(crate) max_no_primary: Option<DurationString>,
     /// Probes that must succeed from injection until recovery.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
-    pub probes: Vec<ProbeSpec>,
+    pub(crate) probes: Vec<ProbeSpec>,
     /// Metrics that must stay within their bounds.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16))]
-    pub circuit_breakers: Vec<BreakerSpec>,
+    pub(crate) circuit_breakers: Vec<BreakerSpec>,
 }
 
 /// Criteria and deadline for recovery.
@@ -339,11 +339,11 @@ pub enum RecoveryStart {
 pub struct HistorySpec {
     /// Number of passed or skipped runs to retain. Defaults to 10.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub passed: Option<u32>,
+    pub(crate) passed: Option<u32>,
     /// Number of runs with any other outcome to retain. Defaults to 10. Even with 0, such a run stays
     /// until a later one has a result, because alerts need it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub failed: Option<u32>,
+    pub(crate) failed: Option<u32>,
 }
 
 /// Observed state of a sanctioned experiment.
@@ -352,51 +352,51 @@ pub struct HistorySpec {
 pub struct SanctionedExperimentStatus {
     /// Generation of the spec that this status reflects.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub observed_generation: Option<i64>,
+    pub(crate) observed_generation: Option<i64>,
     /// The targeted database or workload, such as `PerconaXtraDBCluster percona/cluster1`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub target: Option<String>,
+    pub(crate) target: Option<String>,
     /// The latest tick that was processed, whether or not it started a run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_handled_tick: Option<Rfc3339Time>,
+    pub(crate) last_handled_tick: Option<Rfc3339Time>,
     /// Upcoming ticks.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub next_ticks: Vec<Rfc3339Time>,
+    pub(crate) next_ticks: Vec<Rfc3339Time>,
     /// Number of ticks that were missed while the controller was not running.
     #[serde(default)]
-    pub missed_ticks: u64,
+    pub(crate) missed_ticks: u64,
     /// Names of the runs that are not yet closed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub active: Vec<String>,
+    pub(crate) active: Vec<String>,
     /// Outcome of the most recent closed run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_outcome: Option<RunOutcome>,
+    pub(crate) last_outcome: Option<RunOutcome>,
     /// Whether firebreak observed the fault of that run itself. Absent if nothing was injected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_verified: Option<bool>,
+    pub(crate) last_verified: Option<bool>,
     /// The most recent tick that started no run, and the reason.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_skip: Option<SkipStatus>,
+    pub(crate) last_skip: Option<SkipStatus>,
     /// Number of consecutive failed runs.
     #[serde(default)]
-    pub consecutive_failures: u32,
+    pub(crate) consecutive_failures: u32,
     /// Generation of the spec for which `consecutiveFailures` is counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub counted_generation: Option<i64>,
+    pub(crate) counted_generation: Option<i64>,
     /// Conditions of the experiment. `Ready` means that it is valid and that its ticks start runs.
     /// `AvailabilityNotMeasured` is true if no probe watched the fault of its last run, and otherwise has its availability.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub conditions: Vec<Condition>,
+    pub(crate) conditions: Vec<Condition>,
 }
 
 /// A tick that started no run.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct SkipStatus {
+pub(crate) struct SkipStatus {
     /// Time of the tick.
-    pub tick: Rfc3339Time,
+    pub(crate) tick: Rfc3339Time,
     /// Machine-readable reason.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Human-readable message.
-    pub message: String,
+    pub(crate) message: String,
 }

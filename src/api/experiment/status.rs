@@ -92,34 +92,34 @@ pub struct ExperimentRunStatus {
     pub message: Option<String>,
     /// Counter that is incremented on every change of this status.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub epoch: Option<u64>,
+    pub(crate) epoch: Option<u64>,
     /// Time at which the current phase started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub since: Option<Rfc3339Time>,
     /// Results of the pre-flight checks, and `Availability` with what the probes measured during the fault.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub checks: Vec<CheckStatus>,
+    pub(crate) checks: Vec<CheckStatus>,
     /// Number of consecutive observations in which all pre-flight checks passed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub good_looks: Option<u32>,
+    pub(crate) good_looks: Option<u32>,
     /// Time since which all pre-flight checks have passed continuously.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub good_since: Option<Rfc3339Time>,
+    pub(crate) good_since: Option<Rfc3339Time>,
     /// The backup that the run took, or the existing one that it accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub backup: Option<RunBackupStatus>,
+    pub(crate) backup: Option<RunBackupStatus>,
     /// The pods that the run may hit.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pinned: Option<Vec<PinnedPod>>,
     /// State of all members when the targets were chosen.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub before: Vec<MemberStatus>,
+    pub(crate) before: Vec<MemberStatus>,
     /// True if the primary was known when the targets were chosen.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub primary_told: bool,
+    pub(crate) primary_told: bool,
     /// `metadata.generation` of the database when the targets were chosen.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub generation: Option<i64>,
+    pub(crate) generation: Option<i64>,
     /// Changes to revert when the fault ends. Recorded before anything is changed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub undo: Vec<UndoStatus>,
@@ -132,33 +132,33 @@ pub struct ExperimentRunStatus {
     pub fence: Option<String>,
     /// Digest of the policies and exemptions under which the run was allowed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub policies: Option<String>,
+    pub(crate) policies: Option<String>,
     /// Names of the policies that protected the target at that time.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub policy_names: Option<Vec<String>>,
+    pub(crate) policy_names: Option<Vec<String>>,
     /// Deadline for injecting the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub inject_by: Option<Rfc3339Time>,
+    pub(crate) inject_by: Option<Rfc3339Time>,
     /// Time at which injection was first requested. Earlier changes to the targets are not
     /// attributed to the fault.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub asked_at: Option<Rfc3339Time>,
+    pub(crate) asked_at: Option<Rfc3339Time>,
     /// Time at which the fault was observed to be in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub injected_at: Option<Rfc3339Time>,
     /// Addresses at which the targets of a partition accepted connections before the fault, by pod
     /// name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
-    pub endpoints: BTreeMap<String, String>,
+    pub(crate) endpoints: BTreeMap<String, String>,
     /// Whether firebreak observed the fault itself, and how.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub injection: Option<InjectionStatus>,
+    pub(crate) injection: Option<InjectionStatus>,
     /// Time at which the fault is due to end.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub fault_ends_at: Option<Rfc3339Time>,
+    pub(crate) fault_ends_at: Option<Rfc3339Time>,
     /// Observations made while the fault was in effect.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub watch: Option<WatchStatus>,
+    pub(crate) watch: Option<WatchStatus>,
     /// Worst values observed since injection.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub worst: Option<WorstObservedStatus>,
@@ -170,10 +170,10 @@ pub struct ExperimentRunStatus {
     pub recovery: Option<RecoveryStatus>,
     /// Measurements of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub metrics: Option<ResilienceMetrics>,
+    pub(crate) metrics: Option<ResilienceMetrics>,
     /// What the safety probes saw from injection until the run ended.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub clients: Option<ClientsStatus>,
+    pub(crate) clients: Option<ClientsStatus>,
     /// 100 if the run passed, or 75 if it did so with over 30 seconds of downtime. 50 if the target recovered in time with its data intact, but the run
     /// failed or breached a safety condition. 0 if it did not recover in time, lost data or had a
     /// split brain. Absent if the run says nothing about the target.
@@ -181,10 +181,10 @@ pub struct ExperimentRunStatus {
     pub score: Option<u32>,
     /// Progress and measurements of a restore drill.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub restore: Option<RestoreStatus>,
+    pub(crate) restore: Option<RestoreStatus>,
     /// Samples of the probes and members, for charts.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub series: Option<RunSeries>,
+    pub(crate) series: Option<RunSeries>,
     /// Notable events of the run, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub timeline: Vec<TimelineEntry>,
@@ -193,26 +193,26 @@ pub struct ExperimentRunStatus {
 /// Evidence that a fault was injected.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct InjectionStatus {
+pub(crate) struct InjectionStatus {
     /// True if firebreak observed the fault's effect. A report by the chaos tool is not enough.
-    pub verified: bool,
+    pub(crate) verified: bool,
     /// What firebreak observed, or why it could not verify the fault.
-    pub evidence: String,
+    pub(crate) evidence: String,
 }
 
 /// Result of one pre-flight check.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct CheckStatus {
+pub(crate) struct CheckStatus {
     /// Name of the check.
-    pub name: String,
+    pub(crate) name: String,
     /// `Good`: passed. `Bad`: failed. `Waiting`: not passed yet, and awaited. `Unknown`: could not
     /// be determined.
-    pub result: CheckOutcome,
+    pub(crate) result: CheckOutcome,
     /// Human-readable description of what was observed.
-    pub seen: String,
+    pub(crate) seen: String,
     /// Time since which the check has had this result.
-    pub at: Rfc3339Time,
+    pub(crate) at: Rfc3339Time,
 }
 
 /// Result of a check or probe.
@@ -231,13 +231,13 @@ pub enum CheckOutcome {
 /// The backup that a run relies on.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct RunBackupStatus {
+pub(crate) struct RunBackupStatus {
     /// Name of the backup, if the run requested it.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub name: Option<String>,
+    pub(crate) name: Option<String>,
     /// Time at which the backup finished.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub finished_at: Option<Rfc3339Time>,
+    pub(crate) finished_at: Option<Rfc3339Time>,
 }
 
 /// A pod that the run may hit. A replacement with the same name may not be hit.
@@ -245,38 +245,38 @@ pub struct RunBackupStatus {
 #[serde(rename_all = "camelCase")]
 pub struct PinnedPod {
     /// Namespace of the pod.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the pod.
-    pub name: String,
+    pub(crate) name: String,
     /// UID of the pod.
     pub uid: String,
     /// Whether the pod was, or may have been, the primary when it was chosen.
     #[serde(default)]
-    pub primary: bool,
+    pub(crate) primary: bool,
     /// Node that the pod ran on.
     #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub node: String,
+    pub(crate) node: String,
 }
 
 /// State of a member when the targets were chosen.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct MemberStatus {
+pub(crate) struct MemberStatus {
     /// Namespace of the pod.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the pod.
-    pub name: String,
+    pub(crate) name: String,
     /// UID of the pod.
-    pub uid: String,
+    pub(crate) uid: String,
     /// Total restart count of the pod's containers.
     #[serde(default)]
-    pub restarts: u32,
+    pub(crate) restarts: u32,
     /// Whether the pod was ready.
     #[serde(default)]
-    pub ready: bool,
+    pub(crate) ready: bool,
     /// Whether the pod was, or may have been, the primary.
     #[serde(default)]
-    pub primary: bool,
+    pub(crate) primary: bool,
 }
 
 /// A change to revert when the fault ends.
@@ -340,34 +340,34 @@ pub struct ChaosObject {
 /// Observations made while the fault was in effect.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct WatchStatus {
+pub(crate) struct WatchStatus {
     /// Time of the last complete observation.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_sample: Option<Rfc3339Time>,
+    pub(crate) last_sample: Option<Rfc3339Time>,
     /// Safety conditions that are currently violated.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub breaches: Vec<BreachStatus>,
+    pub(crate) breaches: Vec<BreachStatus>,
     /// Pods that were observed to be gone, restarted or not ready because of the fault.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub hit: Vec<String>,
+    pub(crate) hit: Vec<String>,
     /// Pods that replaced pinned pods, each as name and UID. A fault may cause at most one
     /// replacement per pinned pod.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub successors: Vec<String>,
+    pub(crate) successors: Vec<String>,
 }
 
 /// A violated safety condition.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct BreachStatus {
+pub(crate) struct BreachStatus {
     /// The condition, named by the reason with which it aborts the run.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Time at which the violation was first observed.
-    pub since: Rfc3339Time,
+    pub(crate) since: Rfc3339Time,
     /// Number of consecutive observations of the violation.
-    pub samples: u32,
+    pub(crate) samples: u32,
     /// Human-readable description of what was observed.
-    pub seen: String,
+    pub(crate) seen: String,
 }
 
 /// Progress of ending a fault.
@@ -380,13 +380,13 @@ pub struct RevertStatus {
     pub requested_at: Rfc3339Time,
     /// Time of the first attempt to delete the chaos object because it did not stop.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub deleted_at: Option<Rfc3339Time>,
+    pub(crate) deleted_at: Option<Rfc3339Time>,
     /// Time since which the revert is stuck and needs manual attention.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stuck_since: Option<Rfc3339Time>,
     /// Time at which nothing of the fault remained.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub reverted_at: Option<Rfc3339Time>,
+    pub(crate) reverted_at: Option<Rfc3339Time>,
 }
 
 /// One entry in the timeline of a run.

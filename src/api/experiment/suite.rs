@@ -65,7 +65,7 @@ pub struct ExperimentSuiteSpec {
 /// Conditions that a database must all meet.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct DatabaseSelector {
+pub(crate) struct DatabaseSelector {
     /// A list of namespaces, or a label selector for them. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[serde(deserialize_with = "namespaces::deserialize")]
@@ -87,7 +87,7 @@ pub struct DatabaseSelector {
 /// One experiment for each database.
 #[derive(Debug, Clone, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct StepSpec {
+pub(crate) struct StepSpec {
     /// `replica-loss`, `restore`, `failover`, `primary-shutdown`, `partition`, `chaos-mesh-partition`, or
     /// any other name if `experiment` has a fault.
     #[schemars(length(min = 1, max = 20))]
@@ -140,7 +140,7 @@ pub struct ExperimentSuiteStatus {
 /// Progress of one database.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct DatabaseProgress {
+pub(crate) struct DatabaseProgress {
     /// Namespace of the database and of its experiments.
     pub(crate) namespace: String,
     /// Name of the database.
@@ -174,7 +174,7 @@ pub struct DatabaseProgress {
 /// Progress of one step on one database.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct StepProgress {
+pub(crate) struct StepProgress {
     /// Name of the step.
     pub(crate) name: String,
     /// Name of its SanctionedExperiment.
@@ -202,7 +202,7 @@ pub struct StepProgress {
 
 /// State of a step or a database.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
-pub enum ProofState {
+pub(crate) enum ProofState {
     /// It has passed within `every`.
     Proven,
     /// A run is open.

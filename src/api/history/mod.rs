@@ -32,13 +32,13 @@ use intervention::Intervention;
 pub struct HistoryPageSpec {
     /// At most 250 distinct denials.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub denials: Vec<DenialRecord>,
+    pub(crate) denials: Vec<DenialRecord>,
     /// Number of denied requests that are not in `denials`, because there were too many.
     #[serde(default)]
-    pub dropped: u64,
+    pub(crate) dropped: u64,
     /// At most 1,000 finished runs.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub runs: Vec<RunSummary>,
+    pub(crate) runs: Vec<RunSummary>,
     /// The admitted requests that deleted a database or destroyed its data.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) deletions: Vec<DeletionRecord>,
@@ -60,79 +60,79 @@ impl HistoryPageSpec {
 /// The requests of one user for one object that were denied for the same reasons.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct DenialRecord {
+pub(crate) struct DenialRecord {
     /// Time of the first request.
-    pub first: Rfc3339Time,
+    pub(crate) first: Rfc3339Time,
     /// Time of the last request.
-    pub last: Rfc3339Time,
+    pub(crate) last: Rfc3339Time,
     /// Number of requests.
-    pub count: u64,
+    pub(crate) count: u64,
     /// Name of the user.
-    pub user: String,
+    pub(crate) user: String,
     /// Kind of the object.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Namespace of the object, if it has one.
     #[serde(default)]
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the object.
-    pub name: String,
+    pub(crate) name: String,
     /// True if the requests were admitted only because the policies are in Audit mode.
     #[serde(default)]
-    pub audit: bool,
+    pub(crate) audit: bool,
     /// Reasons of the violations.
     #[serde(default)]
-    pub reasons: Vec<String>,
+    pub(crate) reasons: Vec<String>,
     /// Names of the violated policies.
     #[serde(default)]
-    pub policies: Vec<String>,
+    pub(crate) policies: Vec<String>,
     /// Start of the message for the last request.
     #[serde(default)]
-    pub message: String,
+    pub(crate) message: String,
 }
 
 /// The main facts of a run, which outlive it.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
-pub struct RunSummary {
+pub(crate) struct RunSummary {
     /// Namespace of the run.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the run.
-    pub name: String,
+    pub(crate) name: String,
     /// Name of its SanctionedExperiment.
-    pub experiment: String,
+    pub(crate) experiment: String,
     /// Time at which the run was closed, or else created.
-    pub time: Rfc3339Time,
+    pub(crate) time: Rfc3339Time,
     /// The database or workload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub target: Option<SubjectSpec>,
+    pub(crate) target: Option<SubjectSpec>,
     /// Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
     #[serde(default)]
-    pub fault: String,
+    pub(crate) fault: String,
     /// True if the run targeted a pod that was known to be the primary.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub primary: bool,
+    pub(crate) primary: bool,
     /// Outcome of the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub outcome: Option<RunOutcome>,
+    pub(crate) outcome: Option<RunOutcome>,
     /// Machine-readable reason for the outcome.
     #[serde(default)]
-    pub reason: String,
+    pub(crate) reason: String,
     /// True if the outcome says whether the target recovers. A run that was skipped, was stopped by
     /// a user, or passed without a verified fault does not.
     #[serde(default)]
-    pub conclusive: bool,
+    pub(crate) conclusive: bool,
     /// Upper bound of the recovery time, in milliseconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub recovery_milliseconds: Option<u64>,
+    pub(crate) recovery_milliseconds: Option<u64>,
     /// Duration of a drill's restore, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub restore_seconds: Option<u64>,
+    pub(crate) restore_seconds: Option<u64>,
     /// Age of the data that a drill recovered, in seconds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub data_age_seconds: Option<u64>,
+    pub(crate) data_age_seconds: Option<u64>,
     /// Name of the user who approved the run.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub approved_by: Option<String>,
+    pub(crate) approved_by: Option<String>,
 }
 
 /// A run as reports show it: its summary, and what its page records in an annotation.

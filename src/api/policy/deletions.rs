@@ -10,30 +10,30 @@ use crate::api::common::values::DurationString;
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(transform = make_require_optional)]
-pub struct DeletionsSpec {
+pub(crate) struct DeletionsSpec {
     /// Action to take on a request that violates these rules. Defaults to `spec.enforcement`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "EnforcementAction")]
-    pub enforcement: Option<EnforcementAction>,
+    pub(crate) enforcement: Option<EnforcementAction>,
     /// `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
     /// `Confirmation` admits it only if the loss is confirmed. Required, unless the policy has an edition.
-    pub require: Requirement,
+    pub(crate) require: Requirement,
     /// Age up to which a backup counts as recent. Defaults to `26h`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_backup_age: Option<DurationString>,
+    pub(crate) max_backup_age: Option<DurationString>,
     /// If true, a confirmation counts only if two people agree. ServiceAccounts do not count.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub second_person: bool,
+    pub(crate) second_person: bool,
     /// Age at which a confirmation lapses. If set, a confirmation in the database's first manifest is ignored.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub max_confirmation_age: Option<DurationString>,
+    pub(crate) max_confirmation_age: Option<DurationString>,
     /// If true, `require` also applies to the deletion of a database whose claims or volumes stay.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub even_if_data_stays: bool,
+    pub(crate) even_if_data_stays: bool,
     /// If true, firebreak sets the volumes of the databases to `Retain`, so that `firebreak undelete` can bring them
     /// back. This needs the chart value `rbac.keepVolumes`.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub keep_volumes: bool,
+    pub(crate) keep_volumes: bool,
 }
 
 /// An edition supplies `require` before the policy is deserialized, so the API server must accept
@@ -44,7 +44,7 @@ fn make_require_optional(schema: &mut Schema) {
 
 /// What a request that destroys data needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum Requirement {
+pub(crate) enum Requirement {
     Backup,
     Confirmation,
 }

@@ -15,7 +15,7 @@ use crate::base::object::Object;
 /// A set of defaults. Later editions are greater.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(try_from = "u32", into = "u32")]
-pub enum Edition {
+pub(crate) enum Edition {
     Of2027,
 }
 

@@ -39,45 +39,45 @@ use crate::api::common::values::{ActionName, Permit, Rfc3339Time};
 pub struct ExemptionSpec {
     /// Justification for the exemption, for the audit trail.
     #[schemars(length(min = 1, max = 1024), regex(pattern = r"\S"))]
-    pub reason: String,
+    pub(crate) reason: String,
     /// Name of the approver, as a comment. The annotations `firebreak.dev/author` and
     /// `firebreak.dev/approver` hold the authenticated users.
     #[schemars(length(min = 1, max = 256), regex(pattern = r"\S"))]
-    pub approved_by: String,
+    pub(crate) approved_by: String,
     /// Names of the policies whose violations are lifted.
     #[schemars(length(min = 1, max = 64))]
-    pub policies: Vec<String>,
+    pub(crate) policies: Vec<String>,
     /// Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
     /// `minHealthy` or `database.quorum`, `rule NAME`, or the custom reason of a rule.
     #[schemars(length(min = 1, max = 64))]
-    pub permits: Vec<Permit>,
+    pub(crate) permits: Vec<Permit>,
     /// Confirms that the primary of a database may be hit. Must be set if and only if `permits`
     /// includes `PrimaryAtRisk` or `database.primary`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "PrimaryConfirmation")]
-    pub primary: Option<PrimaryConfirmation>,
+    pub(crate) primary: Option<PrimaryConfirmation>,
     /// Selects the chaos objects that the exemption applies to. At least one field must be set.
-    pub objects: ExemptionObjects,
+    pub(crate) objects: ExemptionObjects,
     /// Narrows the exemption further than `objects` can.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub only: Option<ExemptionScope>,
+    pub(crate) only: Option<ExemptionScope>,
     /// Makes the exemption an override, which lifts every denial of updating a database, or of evicting or deleting its pods, in
     /// `objects.namespaces`, and admits no chaos. `firebreak exempt --override` creates one.
     #[serde(rename = "override", default, skip_serializing_if = "Option::is_none")]
-    pub overrides: Option<OverrideSpec>,
+    pub(crate) overrides: Option<OverrideSpec>,
     /// Users whose requests the exemption applies to. Defaults to all users.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub accounts: Option<Accounts>,
+    pub(crate) accounts: Option<Accounts>,
     /// Time at which the exemption takes effect.
-    pub from: Rfc3339Time,
+    pub(crate) from: Rfc3339Time,
     /// Time at which the exemption expires, at most 30 days after `from`.
-    pub until: Rfc3339Time,
+    pub(crate) until: Rfc3339Time,
 }
 
 /// Confirms that the primary of a database may be hit. The redundancy is deliberate: neither this
 /// nor `permits: [PrimaryAtRisk]` is accepted without the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum PrimaryConfirmation {
+pub(crate) enum PrimaryConfirmation {
     /// The primary may be hit.
     Allowed,
 }
@@ -89,51 +89,51 @@ pub enum PrimaryConfirmation {
     "rule": "has(self.kinds) || has(self.namespaces) || has(self.names)",
     "message": "at least one of kinds, namespaces and names must be set",
 }]))]
-pub struct ExemptionObjects {
+pub(crate) struct ExemptionObjects {
     /// Kinds of the objects. Defaults to all kinds.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
-    pub kinds: Option<Vec<String>>,
+    pub(crate) kinds: Option<Vec<String>>,
     /// Namespaces of the objects. Defaults to all namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
-    pub namespaces: Option<Vec<String>>,
+    pub(crate) namespaces: Option<Vec<String>>,
     /// Names of the objects, in which `*` matches any string. Defaults to all names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
-    pub names: Option<Vec<String>>,
+    pub(crate) names: Option<Vec<String>>,
 }
 
 /// The field `only` of an exemption.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct ExemptionScope {
+pub(crate) struct ExemptionScope {
     /// Name of the SanctionedExperiment whose runs are exempt. Defaults to any chaos.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 63))]
-    pub experiment: Option<String>,
+    pub(crate) experiment: Option<String>,
     /// Databases and workloads for which violations are lifted, each as `KIND/NAMESPACE/NAME`.
     /// Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1))]
-    pub targets: Option<Vec<String>>,
+    pub(crate) targets: Option<Vec<String>>,
     /// Actions that the exempt chaos may have, such as `PodKill`. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1))]
-    pub actions: Option<Vec<ActionName>>,
+    pub(crate) actions: Option<Vec<ActionName>>,
 }
 
 /// The field `override` of an exemption.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(deny_unknown_fields)]
-pub struct OverrideSpec {
+pub(crate) struct OverrideSpec {
     /// Name of the one database. Defaults to all.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 253))]
-    pub database: Option<String>,
+    pub(crate) database: Option<String>,
     /// If true, it also lifts denials of requests that destroy data.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub data: bool,
+    pub(crate) data: bool,
 }
 
 /// An override as commands and pages show it.
@@ -158,22 +158,22 @@ pub(crate) struct Override {
 pub struct ExemptionStatus {
     /// Lifecycle state: `Pending`, `Active` or `Expired`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub state: Option<ExemptionState>,
+    pub(crate) state: Option<ExemptionState>,
     /// Number of admitted requests and runs for which the exemption lifted a violation. Dry runs are not
     /// counted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub uses: Option<u32>,
+    pub(crate) uses: Option<u32>,
     /// Time of the last such request.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub last_used: Option<Rfc3339Time>,
+    pub(crate) last_used: Option<Rfc3339Time>,
     /// The policies and reasons in the spec that do not exist.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
 }
 
 /// Lifecycle state of an exemption.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum ExemptionState {
+pub(crate) enum ExemptionState {
     /// The exemption has not taken effect yet.
     Pending,
     /// The exemption is in effect.

@@ -9,41 +9,41 @@ use crate::api::common::values::{DurationString, Rfc3339Time};
 /// is checked when it starts.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct WindowsSpec {
+pub(crate) struct WindowsSpec {
     /// IANA time zone for the allowed hours and the blackout schedules. Defaults to `UTC`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
-    pub time_zone: Option<String>,
+    pub(crate) time_zone: Option<String>,
     /// Hours during which chaos is allowed. Defaults to all hours.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
-    pub allow: Option<Vec<Hours>>,
+    pub(crate) allow: Option<Vec<Hours>>,
     /// Periods during which no chaos may run. An experiment must not overlap one, even partly.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
-    pub blackouts: Vec<BlackoutSpec>,
+    pub(crate) blackouts: Vec<BlackoutSpec>,
 }
 
 /// A time range on some days of the week.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub struct Hours {
+pub(crate) struct Hours {
     /// Days of the week. Defaults to every day.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 7))]
-    pub days: Option<Vec<Day>>,
+    pub(crate) days: Option<Vec<Day>>,
     /// Start time, such as `09:00`.
     #[schemars(regex(pattern = r"^([01][0-9]|2[0-3]):[0-5][0-9]$"), length(max = 5))]
-    pub from: String,
+    pub(crate) from: String,
     /// End time, such as `16:00`. `24:00` is the end of the day. A time at or before `from` refers
     /// to the next day.
     #[schemars(regex(pattern = r"^(([01][0-9]|2[0-3]):[0-5][0-9]|24:00)$"), length(max = 5))]
-    pub to: String,
+    pub(crate) to: String,
 }
 
 /// A day of the week.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
-pub enum Day {
+pub(crate) enum Day {
     /// Monday.
     Mon,
     /// Tuesday.
@@ -74,29 +74,29 @@ pub enum Day {
     "rule": "has(self.from) == has(self.to)",
     "message": "from and to must be set together",
 }]))]
-pub struct BlackoutSpec {
+pub(crate) struct BlackoutSpec {
     /// Name of the blackout, shown in messages.
     #[schemars(length(min = 1, max = 63))]
-    pub name: String,
+    pub(crate) name: String,
     /// Start of a recurring blackout, as a five-field cron expression such as `0 0 28 * *`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 256))]
-    pub schedule: Option<String>,
+    pub(crate) schedule: Option<String>,
     /// Duration of a recurring blackout. With `fromDatabaseBackups`, the assumed duration of a
     /// backup, which defaults to 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub duration: Option<DurationString>,
+    pub(crate) duration: Option<DurationString>,
     /// Start of a one-time blackout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub from: Option<Rfc3339Time>,
+    pub(crate) from: Option<Rfc3339Time>,
     /// End of a one-time blackout.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub to: Option<Rfc3339Time>,
+    pub(crate) to: Option<Rfc3339Time>,
     /// If true, the blackout is in effect while a backup is due to be running according to the
     /// database's own backup schedules.
     #[serde(default)]
-    pub from_database_backups: bool,
+    pub(crate) from_database_backups: bool,
     /// If true, experiments that are running when the blackout starts are stopped.
     #[serde(default)]
-    pub halt_running: bool,
+    pub(crate) halt_running: bool,
 }

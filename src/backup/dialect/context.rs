@@ -58,7 +58,7 @@ pub struct Companions {
     /// Manifests of the objects.
     pub objects: Vec<Value>,
     /// Name of the BackupDefaults that they are generated from.
-    pub defaults: Option<String>,
+    pub(crate) defaults: Option<String>,
     /// Warnings for the owner of the database, each a single line of fewer than 256 characters.
     pub warnings: Vec<String>,
 }

@@ -9,9 +9,9 @@ use std::fmt;
 
 use serde_json::Value;
 
-pub use context::Companions;
+pub(crate) use context::Companions;
 pub(crate) use context::{DialectContext, Proposal};
-pub use names::is_companion_name;
+pub(crate) use names::is_companion_name;
 pub(crate) use prerequisites::{
     Prerequisites, VERIFY_STORAGE, needs_verified_storage, storage_step,
 };

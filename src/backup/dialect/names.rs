@@ -31,7 +31,7 @@ pub(super) fn companion_name(database: &str, schedule: &str) -> String {
 /// Whether `name` is the name of a companion of `database`. Also accepts the untruncated form,
 /// which was always used before names were truncated.
 #[must_use]
-pub fn is_companion_name(name: &str, database: &str) -> bool {
+pub(crate) fn is_companion_name(name: &str, database: &str) -> bool {
     let rest = name.strip_prefix(database);
     let mut parts = name.match_indices(SEPARATOR);
     rest.is_some_and(|rest| rest.starts_with(SEPARATOR))

@@ -63,13 +63,13 @@ impl GoDuration {
 
     /// Whether the duration is greater than zero.
     #[must_use]
-    pub fn is_positive(self) -> bool {
+    pub(crate) fn is_positive(self) -> bool {
         self.0 > 0
     }
 
     /// Converts to a `Duration`. A negative value becomes zero.
     #[must_use]
-    pub fn as_duration(self) -> Duration {
+    pub(crate) fn as_duration(self) -> Duration {
         Duration::from_nanos(u64::try_from(self.0).unwrap_or(0))
     }
 }

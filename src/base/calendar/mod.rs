@@ -4,7 +4,7 @@
 //! a schedule fires and how long an experiment lasts, policies for whether their windows are open.
 
 pub mod duration;
-pub mod zone;
+pub(crate) mod zone;
 
 mod field;
 mod gap;
@@ -12,18 +12,15 @@ mod notation;
 mod span;
 mod robfig;
 
-pub mod tick;
+pub(crate) mod tick;
 
 mod opening;
 
-pub mod window;
+pub(crate) mod window;
 
-pub use duration::{DurationError, GoDuration, format_duration, parse_duration, parse_go_duration};
 pub(crate) use duration::{format_age, format_measured, parse_own_duration};
+pub use duration::{format_duration, parse_duration, parse_go_duration};
 pub use notation::{Dialect, ScheduleError};
 pub use tick::Schedule;
-pub use window::{
-    AllowedHours, Blackout, BlackoutPeriod, ClosedPeriod, ClosedReason, WindowClosing, WindowError,
-    Windows,
-};
-pub use zone::{UnknownZone, zone};
+pub use window::{AllowedHours, Blackout, BlackoutPeriod, ClosedReason, WindowError, Windows};
+pub use zone::zone;

@@ -20,7 +20,7 @@ use super::notation::{self, ParsedSchedule};
 use super::robfig;
 use super::span::{OffsetSpan, floor_second};
 
-pub use super::notation::{Dialect, ScheduleError};
+pub(crate) use super::notation::{Dialect, ScheduleError};
 
 /// Search horizon of five years. A tick beyond it counts as never.
 const SEARCH_HORIZON: SignedDuration = SignedDuration::from_hours(24 * (365 * 5 + 2));
@@ -89,13 +89,13 @@ impl Schedule {
 
     /// Whether this is an `@every` schedule and not a cron expression.
     #[must_use]
-    pub fn is_interval(&self) -> bool {
+    pub(crate) fn is_interval(&self) -> bool {
         matches!(self.ticks, Ticks::Interval { .. })
     }
 
     /// Whether this is an `@every` schedule without an anchor, whose start is unknown.
     #[must_use]
-    pub fn is_unanchored(&self) -> bool {
+    pub(crate) fn is_unanchored(&self) -> bool {
         matches!(self.ticks, Ticks::Interval { anchor: None, .. })
     }
 

@@ -18,9 +18,9 @@ const MAX_TYPO_LENGTH: usize = 40;
 #[error("{name:?} is not a time zone; use an IANA name such as {hint:?}")]
 pub struct UnknownZone {
     /// The name that was looked up.
-    pub name: String,
+    pub(crate) name: String,
     /// The most similar valid name.
-    pub hint: String,
+    pub(crate) hint: String,
 }
 
 /// Looks up a time zone by IANA name. The name must match exactly, as it must for a zoneinfo file.

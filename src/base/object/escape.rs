@@ -16,7 +16,7 @@ const INVISIBLE: [RangeInclusive<char>; 6] = [
 
 /// Escapes control and invisible characters, for example as `\u{1b}`. Newlines are preserved.
 #[must_use]
-pub fn escape_invisible(text: &str) -> String {
+pub(crate) fn escape_invisible(text: &str) -> String {
     escape_matching(text, |c| c != '\n' && is_invisible(c))
 }
 

@@ -60,13 +60,13 @@ impl<'a> Field<'a> {
 
     /// Returns the value, unless it is absent or null.
     #[must_use]
-    pub fn value(&self) -> Option<&'a Value> {
+    pub(crate) fn value(&self) -> Option<&'a Value> {
         self.value
     }
 
     /// Whether the field is present and not null.
     #[must_use]
-    pub fn is_set(&self) -> bool {
+    pub(crate) fn is_set(&self) -> bool {
         self.value.is_some()
     }
 
@@ -84,7 +84,7 @@ impl<'a> Field<'a> {
 
     /// Creates an error with this field's path and value, and a description of what is accepted.
     #[must_use]
-    pub fn unreadable(&self, expected: impl Into<String>) -> Unreadable {
+    pub(crate) fn unreadable(&self, expected: impl Into<String>) -> Unreadable {
         let found = self.value.map_or_else(|| "missing".to_owned(), abbreviate);
         Unreadable::new(self.path(), found, expected)
     }
@@ -105,7 +105,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is missing or not a string.
-    pub fn required_string(&self) -> Result<&'a str, Unreadable> {
+    pub(crate) fn required_string(&self) -> Result<&'a str, Unreadable> {
         self.string()?.ok_or_else(|| self.unreadable("a string"))
     }
 
@@ -113,7 +113,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a 64-bit integer.
-    pub fn integer(&self) -> Result<Option<i64>, Unreadable> {
+    pub(crate) fn integer(&self) -> Result<Option<i64>, Unreadable> {
         match self.value {
             None => Ok(None),
             Some(value) => value.as_i64().map(Some).ok_or_else(|| self.unreadable("an integer")),
@@ -124,7 +124,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a boolean.
-    pub fn boolean(&self) -> Result<Option<bool>, Unreadable> {
+    pub(crate) fn boolean(&self) -> Result<Option<bool>, Unreadable> {
         match self.value {
             None => Ok(None),
             Some(Value::Bool(value)) => Ok(Some(*value)),
@@ -149,7 +149,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a list, or an item is not a string.
-    pub fn strings(&self) -> Result<Option<Vec<String>>, Unreadable> {
+    pub(crate) fn strings(&self) -> Result<Option<Vec<String>>, Unreadable> {
         let Some(value) = self.value else {
             return Ok(None);
         };
@@ -178,7 +178,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a map.
-    pub fn keys(&self) -> Result<impl Iterator<Item = &'a str> + use<'a>, Unreadable> {
+    pub(crate) fn keys(&self) -> Result<impl Iterator<Item = &'a str> + use<'a>, Unreadable> {
         let map = match self.value {
             None => None,
             Some(Value::Object(map)) => Some(map),
@@ -192,7 +192,7 @@ impl<'a> Field<'a> {
     ///
     /// # Errors
     /// Fails if the value is not a map, or an entry is not a string.
-    pub fn string_map(&self) -> Result<Option<BTreeMap<String, String>>, Unreadable> {
+    pub(crate) fn string_map(&self) -> Result<Option<BTreeMap<String, String>>, Unreadable> {
         if !self.is_set() {
             return Ok(None);
         }

@@ -3,7 +3,8 @@
 mod field;
 mod escape;
 
-pub use escape::{escape_invisible, escape_to_one_line};
+pub(crate) use escape::escape_invisible;
+pub use escape::escape_to_one_line;
 pub use field::Field;
 
 use std::fmt;
@@ -14,7 +15,7 @@ use field::abbreviate;
 
 /// The annotation in which `kubectl apply` and Argo CD store a manifest as its author wrote it,
 /// before any fields were pruned.
-pub const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
+pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
 /// Identity of an object: API group, version, kind, namespace and name. Files may contain names
 /// that no cluster would accept, so line breaks and invisible characters in them are escaped for
@@ -43,7 +44,7 @@ impl ObjectRef {
 
 /// `group/version`, or the version alone for the core group.
 #[must_use]
-pub fn api_version(group: &str, version: &str) -> String {
+pub(crate) fn api_version(group: &str, version: &str) -> String {
     if group.is_empty() { version.to_owned() } else { format!("{group}/{version}") }
 }
 
@@ -65,7 +66,7 @@ impl fmt::Display for ObjectRef {
 
 /// Returns the namespace, or `default` if it is empty, as `kubectl` does.
 #[must_use]
-pub fn namespace_or_default(namespace: &str) -> &str {
+pub(crate) fn namespace_or_default(namespace: &str) -> &str {
     match namespace {
         "" => "default",
         _ => namespace,
@@ -77,9 +78,9 @@ pub fn namespace_or_default(namespace: &str) -> &str {
 #[error("{field}: {problem}")]
 pub struct NotAnObject {
     /// The field that is missing or of the wrong type.
-    pub field: &'static str,
+    pub(crate) field: &'static str,
     /// Description of the problem.
-    pub problem: String,
+    pub(crate) problem: String,
 }
 
 /// Error for a field whose value cannot be interpreted. It is judged as exceeding every limit.
@@ -90,7 +91,7 @@ pub struct Unreadable {
     /// The value that was found, quoted.
     pub found: String,
     /// Description of the accepted values; empty if `found` already explains it.
-    pub expected: String,
+    pub(crate) expected: String,
 }
 
 impl fmt::Display for Unreadable {
@@ -108,7 +109,7 @@ impl std::error::Error for Unreadable {}
 impl Unreadable {
     /// Creates an error about the value at `field`.
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         field: impl Into<String>,
         found: impl Into<String>,
         expected: impl Into<String>,
@@ -118,7 +119,7 @@ impl Unreadable {
 
     /// Prefixes the path, for an object that is embedded at `field` of another.
     #[must_use]
-    pub fn within(self, field: &str) -> Self {
+    pub(crate) fn within(self, field: &str) -> Self {
         Self { field: format!("{field}.{}", self.field), ..self }
     }
 }
@@ -173,19 +174,19 @@ impl Object {
     /// Removes `metadata.managedFields`. Field ownership does not affect what an object does, and
     /// the webhook skips it while parsing.
     #[must_use]
-    pub fn without_managed_fields(self) -> Self {
+    pub(crate) fn without_managed_fields(self) -> Self {
         self.without("managedFields")
     }
 
     /// Removes `metadata.ownerReferences`.
     #[must_use]
-    pub fn without_owners(self) -> Self {
+    pub(crate) fn without_owners(self) -> Self {
         self.without("ownerReferences")
     }
 
     /// Removes one label.
     #[must_use]
-    pub fn without_label(mut self, key: &str) -> Self {
+    pub(crate) fn without_label(mut self, key: &str) -> Self {
         let labels = self.value.pointer_mut("/metadata/labels");
         if let Some(labels) = labels.and_then(Value::as_object_mut) {
             labels.remove(key);
@@ -226,7 +227,7 @@ impl Object {
 
     /// Returns the value at a path of keys.
     #[must_use]
-    pub fn at(&self, path: &[&str]) -> Option<&Value> {
+    pub(crate) fn at(&self, path: &[&str]) -> Option<&Value> {
         path.iter().try_fold(&self.value, |value, key| value.get(key))
     }
 
@@ -256,14 +257,14 @@ impl Object {
 
     /// Returns `metadata.uid`, if the API server has set it.
     #[must_use]
-    pub fn uid(&self) -> Option<&str> {
+    pub(crate) fn uid(&self) -> Option<&str> {
         self.at(&["metadata", "uid"])?.as_str()
     }
 
     /// Whether the object has a `deletionTimestamp`. A finalizer may delay the deletion for a long
     /// time.
     #[must_use]
-    pub fn is_terminating(&self) -> bool {
+    pub(crate) fn is_terminating(&self) -> bool {
         let since = self.at(&["metadata", "deletionTimestamp"]);
         since.is_some_and(|since| !since.is_null())
     }
@@ -276,7 +277,7 @@ impl Object {
 
     /// Whether a status condition of one of these types is `True`.
     #[must_use]
-    pub fn has_condition(&self, types: &[&str]) -> bool {
+    pub(crate) fn has_condition(&self, types: &[&str]) -> bool {
         let conditions = self.at(&["status", "conditions"]).and_then(Value::as_array);
         let holds = |condition: &Value| {
             let of_type = condition.get("type").and_then(Value::as_str);
@@ -288,7 +289,7 @@ impl Object {
 
     /// Returns the kind and name of the controlling owner.
     #[must_use]
-    pub fn controller(&self) -> Option<(&str, &str)> {
+    pub(crate) fn controller(&self) -> Option<(&str, &str)> {
         let owners = self.at(&["metadata", "ownerReferences"])?.as_array()?;
         let owner =
             owners.iter().find(|owner| owner.get("controller") == Some(&Value::Bool(true)))?;

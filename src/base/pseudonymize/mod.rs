@@ -71,7 +71,7 @@ pub struct PseudonymizedObject {
     /// The pseudonymized object.
     pub object: Object,
     /// Warnings about values whose meaning may have changed, each with its field path.
-    pub doubts: Vec<String>,
+    pub(crate) doubts: Vec<String>,
 }
 
 /// Location of a value in an object.

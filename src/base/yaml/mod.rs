@@ -15,11 +15,11 @@ mod split;
 use serde_json::Value;
 
 use node::Node;
-pub use position::{Position, Positions};
+pub(crate) use position::{Position, Positions};
 use split::Chunk;
 
 /// Maximum nesting depth of lists and maps in a document.
-pub const MAX_DEPTH: usize = 128;
+pub(crate) const MAX_DEPTH: usize = 128;
 
 /// Maximum size of a document in bytes. The API server rejects larger requests.
 pub const MAX_DOCUMENT_BYTES: usize = 3 << 20;
@@ -69,7 +69,7 @@ impl From<Node> for Document {
 #[error("{position}: {message}")]
 pub struct SyntaxError {
     /// Position at which parsing stopped.
-    pub position: Position,
+    pub(crate) position: Position,
     /// Description of the problem and of what was expected.
     pub message: String,
 }

@@ -9,7 +9,7 @@ pub struct Position {
     /// The line.
     pub line: usize,
     /// The column, in characters.
-    pub column: usize,
+    pub(crate) column: usize,
 }
 
 impl fmt::Display for Position {
@@ -68,7 +68,7 @@ impl Positions {
 
     /// Returns the items of a list. Empty for other values.
     #[must_use]
-    pub fn items(&self) -> &[Positions] {
+    pub(crate) fn items(&self) -> &[Positions] {
         match &self.children {
             Children::Items(items) => items,
             Children::Leaf | Children::Members(_) => &[],

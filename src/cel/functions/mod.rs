@@ -42,7 +42,7 @@ pub struct Function {
     /// Example expressions with their results as JSON.
     pub examples: &'static [(&'static str, &'static str)],
     /// Compile-time handling of literal arguments.
-    pub literal: LiteralHandling,
+    pub(crate) literal: LiteralHandling,
     /// The implementation. A member function gets its receiver as the first argument. Arguments
     /// that match no overload are rejected with `EvalError::Unfit`, never coerced.
     pub(super) run: FunctionImpl,
@@ -59,7 +59,7 @@ pub(super) type ShortCircuit = for<'a> fn(&Value<'a>) -> Option<Value<'a>>;
 
 /// Compile-time handling of a call's literal arguments.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum LiteralHandling {
+pub(crate) enum LiteralHandling {
     /// No special handling.
     Unread,
     /// A call whose arguments are all constant is folded at compile time. If it fails, it is left

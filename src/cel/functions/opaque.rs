@@ -35,7 +35,7 @@ pub enum Opaque {
 impl Opaque {
     /// Returns the CEL type name.
     #[must_use]
-    pub fn type_name(&self) -> &'static str {
+    pub(crate) fn type_name(&self) -> &'static str {
         match self {
             Self::Pattern(_) => "string",
             Self::Quantity(_) => "kubernetes.Quantity",

@@ -51,7 +51,7 @@ const POD_FIELDS: &[(&str, PodField)] = &[
 /// # Errors
 ///
 /// Fails if Chaos Mesh would reject the selection.
-pub fn target(parent: &Field<'_>, namespace: Option<&str>) -> Result<Target, Unreadable> {
+pub(crate) fn target(parent: &Field<'_>, namespace: Option<&str>) -> Result<Target, Unreadable> {
     let selector = parent.get("selector");
     if !selector.is_set() {
         return Err(selector.unreadable("a selector"));

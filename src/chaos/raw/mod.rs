@@ -25,7 +25,7 @@ mod node_tools;
 mod volume;
 
 pub(crate) use access::ApiAccess;
-pub use partition::read_opened;
+pub(crate) use partition::read_opened;
 pub(super) use partition::{read_policy, read_third_party_policy};
 pub(crate) use rbac::{granted_resources, is_granted, is_granted_on};
 pub(super) use services::changed_services;

@@ -37,7 +37,7 @@ pub(in crate::chaos) fn read_policy(object: &Object, referenced: &ReferencedObje
 /// # Errors
 ///
 /// Returns an error if a field has the wrong type or a value that is invalid in a NetworkPolicy.
-pub fn read_opened(object: &Object) -> ReadResult {
+pub(crate) fn read_opened(object: &Object) -> ReadResult {
     if !object.is("networking.k8s.io", "NetworkPolicy") {
         return Ok(None);
     }

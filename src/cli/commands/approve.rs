@@ -21,7 +21,7 @@ use crate::run::sanctioned::{APPROVED_ANNOTATION, KIND};
 
 /// Arguments of `approve`.
 #[derive(Debug, Clone, Args)]
-pub struct ApproveArgs {
+pub(crate) struct ApproveArgs {
     /// Run to approve, or SanctionedExperiment with `approval: Once`, as NAME or NAMESPACE/NAME
     run: String,
     /// Namespace of the run. Defaults to the namespace of the kubeconfig context
@@ -49,7 +49,7 @@ impl ApproveArgs {
     ///
     /// # Errors
     /// Fails if it cannot be patched, or the approver cannot be determined.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let text = self.live.try_with_client(async |client| {
             if self.exemption {
                 self.approve_exemption(client).await

@@ -38,7 +38,7 @@ use crate::run::sanctioned::KIND;
 
 /// Arguments of `audit`.
 #[derive(Debug, Clone, Args)]
-pub struct AuditArgs {
+pub(crate) struct AuditArgs {
     /// Files or directories to audit, or `-` for standard input. If omitted, audits the whole
     /// cluster: chaos objects that can still inject faults, sanctioned experiments and databases
     paths: Vec<String>,
@@ -54,7 +54,7 @@ impl AuditArgs {
     ///
     /// # Errors
     /// Fails if the cluster or a policy cannot be read, or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let args = &self.verdict_args;
         let overrides = args.overrides()?;
         let user = self.verdict_args.user();

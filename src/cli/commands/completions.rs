@@ -50,7 +50,7 @@ complete -c firebreak -n '__fish_prev_arg_in -n' -s n -x -a '(__fish_firebreak_n
 
 /// Arguments of `completions`.
 #[derive(Debug, Clone, Args)]
-pub struct CompletionsArgs {
+pub(crate) struct CompletionsArgs {
     /// Shell to generate completions for
     shell: Shell,
 }
@@ -60,7 +60,7 @@ impl CompletionsArgs {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         // Generate into a buffer, because clap_complete panics on a broken pipe.
         let mut script = Vec::new();
         clap_complete::generate(self.shell, &mut command(), "firebreak", &mut script);

@@ -9,7 +9,7 @@ use crate::cli::terminal::Outcome;
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn run(out: &mut dyn Write) -> anyhow::Result<Outcome> {
+pub(crate) fn run(out: &mut dyn Write) -> anyhow::Result<Outcome> {
     for crd in CRD_FILES {
         // Drop the first line, a comment that says how the file was generated.
         let (_, yaml) = crd.split_once('\n').unwrap_or_default();

@@ -17,7 +17,7 @@ use crate::server::recording::salt;
 
 /// Arguments of `hash-names`.
 #[derive(Debug, Clone, Args)]
-pub struct HashNamesArgs {
+pub(crate) struct HashNamesArgs {
     /// Files or directories to pseudonymize, or `-` for standard input. Accepts the same input as
     /// `check`
     #[arg(required_unless_present = "text")]
@@ -36,7 +36,7 @@ impl HashNamesArgs {
     ///
     /// # Errors
     /// Fails if an input cannot be read or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let pseudonymizer = with_salt(&self.salt)?;
         if let Some(text) = &self.text {
             writeln!(out, "{}", pseudonymizer.text(text))?;
@@ -60,11 +60,11 @@ impl HashNamesArgs {
 
 /// Arguments that control pseudonymization of a snapshot.
 #[derive(Debug, Clone, Args)]
-pub struct PseudonymizeArgs {
+pub(crate) struct PseudonymizeArgs {
     /// Replace all names with pseudonyms so that the snapshot can be shared. Verdicts are unchanged
     /// (see docs/guides/ci.md)
     #[arg(long)]
-    pub hash_names: bool,
+    pub(crate) hash_names: bool,
     /// Salt for hashing names. The same salt gives the same pseudonyms. If omitted, a random salt
     /// is generated and printed to standard error
     #[arg(long, value_name = "TEXT", requires = "hash_names")]
@@ -76,7 +76,7 @@ impl PseudonymizeArgs {
     ///
     /// # Errors
     /// Fails if the salt is empty.
-    pub fn pseudonymizer(&self) -> anyhow::Result<Option<Pseudonymizer>> {
+    pub(crate) fn pseudonymizer(&self) -> anyhow::Result<Option<Pseudonymizer>> {
         match &self.salt {
             _ if !self.hash_names => Ok(None),
             Some(salt) => with_salt(salt).map(Some),
@@ -113,7 +113,7 @@ pub fn pseudonymize(
 }
 
 /// Prints warnings about values whose meaning may have changed.
-pub fn print_warnings(warnings: &[String]) {
+pub(crate) fn print_warnings(warnings: &[String]) {
     for warning in warnings {
         print_diagnostic(&format!(
             "{warning}; names are hashed as whole words, so its meaning may have changed"

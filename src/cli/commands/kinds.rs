@@ -14,7 +14,7 @@ use crate::model::inventory;
 
 /// Arguments of `kinds`.
 #[derive(Debug, Clone, Args)]
-pub struct KindsArgs {
+pub(crate) struct KindsArgs {
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
@@ -55,7 +55,7 @@ impl KindsArgs {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let report = KindsReport {
             version: VERSION,
             chaos: chaos::kinds().map(|(group, kind)| ChaosKind { group, kind }).collect(),

@@ -11,7 +11,7 @@ use crate::cli::terminal::Outcome;
 
 /// Arguments of `man`.
 #[derive(Debug, Clone, Args)]
-pub struct ManArgs {
+pub(crate) struct ManArgs {
     /// Output directory, such as `~/.local/share/man/man1`. Created if it does not exist
     #[arg(value_name = "DIR")]
     folder: PathBuf,
@@ -22,7 +22,7 @@ impl ManArgs {
     ///
     /// # Errors
     /// Fails if a page cannot be written.
-    pub fn run(&self) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self) -> anyhow::Result<Outcome> {
         let path = || self.folder.display().to_string();
         fs::create_dir_all(&self.folder).with_context(path)?;
         clap_mangen::generate_to(command(), &self.folder).with_context(path)?;

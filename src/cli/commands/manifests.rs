@@ -16,7 +16,7 @@ use crate::server::manifests::webhooks::{
 
 /// Arguments of `manifests`.
 #[derive(Debug, Clone, Args)]
-pub struct ManifestsArgs {
+pub(crate) struct ManifestsArgs {
     #[command(subcommand)]
     part: ManifestPart,
 }
@@ -53,7 +53,7 @@ impl ManifestsArgs {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         out.write_all(to_yaml(self.part)?.as_bytes())?;
         Ok(Outcome::Fine)
     }

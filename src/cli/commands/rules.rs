@@ -20,7 +20,7 @@ use crate::model::inventory::Inventory;
 
 /// Arguments of `rules`.
 #[derive(Debug, Clone, Args)]
-pub struct RulesArgs {
+pub(crate) struct RulesArgs {
     #[command(subcommand)]
     command: RulesSubcommand,
 }
@@ -67,7 +67,7 @@ impl RulesArgs {
     ///
     /// # Errors
     /// Fails if an input cannot be read, or the expression cannot be evaluated.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match &self.command {
             RulesSubcommand::Eval(eval) => eval.run(out),
         }

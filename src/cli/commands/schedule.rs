@@ -23,11 +23,11 @@ use crate::cli::terminal::style::Paint;
 use crate::cli::terminal::{Format, Outcome};
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 
-pub use crate::cli::inputs::records::compile_experiment;
+pub(crate) use crate::cli::inputs::records::compile_experiment;
 
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]
-pub struct ScheduleArgs {
+pub(crate) struct ScheduleArgs {
     #[command(subcommand)]
     command: Command,
 }
@@ -113,7 +113,7 @@ impl ScheduleArgs {
     ///
     /// # Errors
     /// Fails if a file cannot be read, a schedule is invalid, or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let Command::Next(next) = &self.command;
         next.run(out)
     }

@@ -21,7 +21,7 @@ use crate::server::process::uninstall;
 
 /// Arguments of `serve`.
 #[derive(Debug, Clone, Args)]
-pub struct ServeArgs {
+pub(crate) struct ServeArgs {
     /// Path of the configuration file [env: FIREBREAK_CONFIG]
     #[arg(long, value_name = "FILE")]
     config: Option<PathBuf>,
@@ -81,7 +81,7 @@ impl ServeArgs {
     ///
     /// # Errors
     /// Fails if the configuration is invalid or a port is in use.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         // `std::env::vars` would panic on a variable that is not UTF-8, even one of another program.
         let variables: BTreeMap<String, String> = std::env::vars_os()
             .map(|(name, value)| (name.display().to_string(), value.display().to_string()))

@@ -26,7 +26,7 @@ pub use crate::cli::terminal::yaml_text::to_yaml;
 
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]
-pub struct SnapshotArgs {
+pub(crate) struct SnapshotArgs {
     #[command(flatten)]
     live: LiveClusterArgs,
     #[command(flatten)]
@@ -55,7 +55,7 @@ impl SnapshotArgs {
     /// # Errors
     /// Fails if the cluster is unreachable, a kind cannot be listed, or the output cannot be
     /// written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let (directory, _) = directory_or_format(self.output.as_deref(), &["yaml"])?;
         if let Some(dir) = directory {
             earlier_snapshot(dir)?;
@@ -151,7 +151,7 @@ fn kind_snapshot(served: &ServedKind, documents: RecordedObjects) -> anyhow::Res
 /// Returns an empty List, which records that a kind has no objects. Without it, a referenced object
 /// that is missing from the snapshot could still exist.
 #[must_use]
-pub fn empty_list(version: &str, kind: &str) -> String {
+pub(crate) fn empty_list(version: &str, kind: &str) -> String {
     format!("apiVersion: {version}\nkind: {kind}List\nitems: []\n")
 }
 

@@ -27,15 +27,15 @@ const ONLY_WORLD: &str =
 
 /// Arguments that select the cluster.
 #[derive(Debug, Clone, Default, clap::Args)]
-pub struct ClusterArgs {
+pub(crate) struct ClusterArgs {
     /// Files or directories with the cluster state, from `kubectl get -o yaml` or
     /// `firebreak snapshot`, or a repository. Without this or a live cluster, a command that takes
     /// PATHS uses their manifests as the world
     #[arg(long)]
-    pub world: Vec<String>,
+    pub(crate) world: Vec<String>,
     /// Arguments that select a live cluster.
     #[command(flatten)]
-    pub live: LiveClusterArgs,
+    pub(crate) live: LiveClusterArgs,
 }
 
 impl ClusterArgs {
@@ -43,7 +43,7 @@ impl ClusterArgs {
     ///
     /// # Errors
     /// Fails if `--world` is combined with a live cluster, or a user to impersonate is given without one.
-    pub fn is_live(&self) -> anyhow::Result<bool> {
+    pub(crate) fn is_live(&self) -> anyhow::Result<bool> {
         let live = self.live.is_selected()?;
         if live && !self.world.is_empty() {
             bail!(
@@ -57,7 +57,7 @@ impl ClusterArgs {
     ///
     /// # Errors
     /// See [`Self::is_live`].
-    pub fn is_absent(&self) -> anyhow::Result<bool> {
+    pub(crate) fn is_absent(&self) -> anyhow::Result<bool> {
         Ok(!self.is_live()? && self.world.is_empty())
     }
 
@@ -74,7 +74,7 @@ impl ClusterArgs {
     ///
     /// # Errors
     /// Fails if the cluster cannot be read.
-    pub fn read(
+    pub(crate) fn read(
         &self,
         manifests: &mut ManifestSet,
         with_policies: bool,
@@ -218,7 +218,10 @@ impl ClusterArgs {
 /// Builds an inventory from manifests. Policies are removed from `source` and returned separately,
 /// because they are not judged.
 #[must_use]
-pub fn split_policies(source: &mut ManifestSet, origin: Origin) -> (Inventory, WorldPolicies) {
+pub(crate) fn split_policies(
+    source: &mut ManifestSet,
+    origin: Origin,
+) -> (Inventory, WorldPolicies) {
     split_with_profiles(source, origin, &[])
 }
 
@@ -252,7 +255,10 @@ pub(crate) fn read_worlds(
 ///
 /// # Errors
 /// Fails if any of them cannot be read.
-pub fn read_world(reader: &ManifestReader<'_>, paths: &[String]) -> anyhow::Result<ManifestSet> {
+pub(crate) fn read_world(
+    reader: &ManifestReader<'_>,
+    paths: &[String],
+) -> anyhow::Result<ManifestSet> {
     let mut others = read_worlds(reader, paths)?;
     let (identity, mut world) = others.pop().unwrap_or_default();
     if others.iter().any(|(other, _)| other.name != identity.name) {
@@ -285,7 +291,7 @@ pub fn read_world_inventory(
 
 /// Removes the inputs that are part of the world, which is trusted rather than judged. An input
 /// path with nothing left to judge is recorded as a failure.
-pub fn exclude_world(inputs: &mut ManifestSet, paths: &[String], world: &[String]) {
+pub(crate) fn exclude_world(inputs: &mut ManifestSet, paths: &[String], world: &[String]) {
     let canonical = |path: &String| Path::new(path).canonicalize().ok();
     let roots: Vec<PathBuf> = world.iter().filter_map(canonical).collect();
     if roots.is_empty() {
@@ -338,7 +344,7 @@ pub(super) fn is_cluster_state_kind(group: &str, kind: &str) -> bool {
 /// Builds the inventory of these manifests. In a recorded world, a chaos object counts as a live
 /// experiment.
 #[must_use]
-pub fn inventory(manifest_set: &ManifestSet, origin: Origin) -> Inventory {
+pub(crate) fn inventory(manifest_set: &ManifestSet, origin: Origin) -> Inventory {
     inventory_with_profiles(manifest_set, origin, &[])
 }
 

@@ -25,19 +25,19 @@ pub enum BackupContextSource {
 /// A database with the context needed to evaluate its backups.
 pub struct DatabaseQuery<'a> {
     /// The database.
-    pub subject: &'a InputRequest,
+    pub(crate) subject: &'a InputRequest,
     /// The compiled BackupDefaults.
-    pub defaults: &'a Defaults,
+    pub(crate) defaults: &'a Defaults,
     /// Context for injecting backups: the CRD schema of the database, a lookup of related cluster
     /// objects, and the ServiceAccounts of the operators.
-    pub known: &'a InjectionContext<'a>,
+    pub(crate) known: &'a InjectionContext<'a>,
     lookup: Option<&'a ManifestLookup>,
 }
 
 impl DatabaseQuery<'_> {
     /// Returns the assumptions made so far about state that the manifests do not contain.
     #[must_use]
-    pub fn assumptions(&self) -> Vec<String> {
+    pub(crate) fn assumptions(&self) -> Vec<String> {
         let mut all = self.lookup.map(ManifestLookup::take_assumptions).unwrap_or_default();
         if self.is_crd_missing() && !all.is_empty() {
             all.push("the operator's CRD is a current one".to_owned());
@@ -47,7 +47,7 @@ impl DatabaseQuery<'_> {
 
     /// Whether the input is manifests and the CRD of the database is not among them.
     #[must_use]
-    pub fn is_crd_missing(&self) -> bool {
+    pub(crate) fn is_crd_missing(&self) -> bool {
         self.lookup.is_some() && self.known.schema.is_none_or(Schema::is_assumed)
     }
 }
@@ -55,13 +55,13 @@ impl DatabaseQuery<'_> {
 impl BackupContextSource {
     /// Creates a source for a live cluster.
     #[must_use]
-    pub fn from_cluster(live: &LiveClusterArgs, cluster: &ClusterCache) -> Self {
+    pub(crate) fn from_cluster(live: &LiveClusterArgs, cluster: &ClusterCache) -> Self {
         Self::Cluster(live.clone(), Box::new(BackupCache::from_cluster(cluster)))
     }
 
     /// Returns the databases of a live cluster. Empty for manifests.
     #[must_use]
-    pub fn databases(&self) -> Vec<InputRequest> {
+    pub(crate) fn databases(&self) -> Vec<InputRequest> {
         let Self::Cluster(_, cache) = self else {
             return Vec::new();
         };

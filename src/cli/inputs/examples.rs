@@ -98,7 +98,7 @@ fn is_yaml(path: &std::path::Path) -> bool {
 ///
 /// # Errors
 /// Returns the first parse failure.
-pub fn require_all(reading: ManifestSet) -> anyhow::Result<Vec<Manifest>> {
+pub(crate) fn require_all(reading: ManifestSet) -> anyhow::Result<Vec<Manifest>> {
     let reading = reading.into_result();
     let reading = reading.context("failed to parse an embedded example")?;
     Ok(reading.manifests)
@@ -151,7 +151,7 @@ pub fn databases() -> anyhow::Result<ExampleDatabases> {
 ///
 /// # Errors
 /// Fails if they cannot be parsed.
-pub fn backup_default_objects() -> anyhow::Result<Vec<Object>> {
+pub(crate) fn backup_default_objects() -> anyhow::Result<Vec<Object>> {
     let mut all = Vec::new();
     for (file, text) in BACKUP_DEFAULTS {
         all.extend(require_all(ManifestReader::default().read_text(file, text))?);

@@ -9,21 +9,21 @@ use std::path::{Path, PathBuf};
 pub(super) const MAX_FILE_BYTES: u64 = 256 << 20;
 
 /// File extensions of manifests.
-pub const MANIFEST_EXTENSIONS: &[&str] = &["yaml", "yml", "json"];
+pub(crate) const MANIFEST_EXTENSIONS: &[&str] = &["yaml", "yml", "json"];
 
 /// Result of walking a directory.
 #[derive(Debug, Default)]
-pub struct DirListing {
+pub(crate) struct DirListing {
     /// Files, sorted by path.
-    pub files: Vec<PathBuf>,
+    pub(crate) files: Vec<PathBuf>,
     /// Directories that could not be read and symlinks that could not be followed.
-    pub failures: Vec<(PathBuf, io::Error)>,
+    pub(crate) failures: Vec<(PathBuf, io::Error)>,
 }
 
 /// Finds the manifests in a directory, recursively and following symlinks. Each directory is
 /// visited once. Hidden files and directories are skipped.
 #[must_use]
-pub fn find_manifests(directory: &Path) -> DirListing {
+pub(crate) fn find_manifests(directory: &Path) -> DirListing {
     find_by_extension(directory, MANIFEST_EXTENSIONS)
 }
 
@@ -32,7 +32,7 @@ pub fn find_manifests(directory: &Path) -> DirListing {
 ///
 /// # Errors
 /// Fails if a directory cannot be read.
-pub fn expand_paths(paths: &[String], extensions: &[&str]) -> anyhow::Result<Vec<PathBuf>> {
+pub(crate) fn expand_paths(paths: &[String], extensions: &[&str]) -> anyhow::Result<Vec<PathBuf>> {
     let mut files = Vec::new();
     for path in paths.iter().map(Path::new) {
         if !path.is_dir() {
@@ -51,7 +51,7 @@ pub fn expand_paths(paths: &[String], extensions: &[&str]) -> anyhow::Result<Vec
 /// Finds the files with these extensions in a directory, recursively and following symlinks. Each
 /// directory is visited once. Hidden files and directories are skipped.
 #[must_use]
-pub fn find_by_extension(directory: &Path, extensions: &[&str]) -> DirListing {
+pub(crate) fn find_by_extension(directory: &Path, extensions: &[&str]) -> DirListing {
     let mut listing = DirListing::default();
     let mut visited = BTreeSet::new();
     let mut pending = vec![directory.to_owned()];
@@ -104,7 +104,7 @@ fn classify_entry(
 
 /// Whether a path has one of these extensions.
 #[must_use]
-pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
+pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     let extension = path.extension().and_then(|extension| extension.to_str());
     extension.is_some_and(|extension| extensions.contains(&extension))
 }
@@ -113,7 +113,7 @@ pub fn has_extension(path: &Path, extensions: &[&str]) -> bool {
 ///
 /// # Errors
 /// Fails if the file cannot be read, is too large, or is not valid text.
-pub fn read_file(path: &Path) -> Result<String, String> {
+pub(crate) fn read_file(path: &Path) -> Result<String, String> {
     decode_file(path)?.into_valid()
 }
 

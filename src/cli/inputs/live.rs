@@ -34,17 +34,17 @@ pub struct LiveClusterArgs {
     /// Name of the kubeconfig context whose live cluster to read instead of recorded files. Without
     /// a name, the current context is used
     #[arg(long, value_name = "NAME", num_args = 0..=1, default_missing_value = "")]
-    pub context: Option<String>,
+    pub(crate) context: Option<String>,
     /// Path to the kubeconfig file of the live cluster, instead of the one that kubectl uses.
     /// Without --context, its current context is used
     #[arg(long, value_name = "FILE")]
-    pub kubeconfig: Option<PathBuf>,
+    pub(crate) kubeconfig: Option<PathBuf>,
     /// Username to impersonate when reading the live cluster, like `kubectl --as`
     #[arg(long, value_name = "USER")]
-    pub read_as: Option<String>,
+    pub(crate) read_as: Option<String>,
     /// Group to impersonate when reading the live cluster. Can be repeated
     #[arg(long, value_name = "GROUP", requires = "read_as")]
-    pub read_as_group: Vec<String>,
+    pub(crate) read_as_group: Vec<String>,
     /// Cached kubeconfig. A pipe, as in `--kubeconfig <(...)`, can be read only once.
     #[arg(skip)]
     known: OnceLock<Box<Config>>,
@@ -67,11 +67,11 @@ pub struct LiveClusterArgs {
 
 /// State read from a live cluster.
 #[derive(Default)]
-pub struct LiveClusterState {
+pub(crate) struct LiveClusterState {
     /// The objects that verdicts depend on.
-    pub cluster: ClusterCache,
+    pub(crate) cluster: ClusterCache,
     /// Policies and Exemptions of the cluster.
-    pub permitted: WorldPolicies,
+    pub(crate) permitted: WorldPolicies,
 }
 
 impl LiveClusterArgs {
@@ -79,7 +79,7 @@ impl LiveClusterArgs {
     ///
     /// # Errors
     /// Fails if a user to impersonate is given without `--context` or `--kubeconfig`.
-    pub fn is_selected(&self) -> anyhow::Result<bool> {
+    pub(crate) fn is_selected(&self) -> anyhow::Result<bool> {
         let selected = self.context.is_some() || self.kubeconfig.is_some();
         if let (false, Some(user)) = (selected, &self.read_as) {
             bail!(
@@ -149,7 +149,7 @@ impl LiveClusterArgs {
     ///
     /// # Errors
     /// Fails if the API server does not respond.
-    pub fn read(&self, with_policies: bool) -> anyhow::Result<LiveClusterState> {
+    pub(crate) fn read(&self, with_policies: bool) -> anyhow::Result<LiveClusterState> {
         self.read_with(ReadOptions::new(with_policies))
     }
 
@@ -242,7 +242,7 @@ impl LiveClusterArgs {
     ///
     /// # Errors
     /// Fails if the API server does not respond.
-    pub fn lists<T: Default>(
+    pub(crate) fn lists<T: Default>(
         &self,
         filter: impl Fn(&ServedKind) -> bool,
         put: impl Fn(&mut T, Object),
@@ -270,7 +270,7 @@ impl LiveClusterArgs {
     ///
     /// # Errors
     /// Fails if no client can be created.
-    pub fn with_client<T>(&self, call: impl AsyncFnOnce(Client) -> T) -> anyhow::Result<T> {
+    pub(crate) fn with_client<T>(&self, call: impl AsyncFnOnce(Client) -> T) -> anyhow::Result<T> {
         // Boxing the future instantiates `block_on` once per result type instead of once per
         // caller.
         let future: Pin<Box<dyn Future<Output = anyhow::Result<T>> + '_>> =
@@ -283,7 +283,7 @@ impl LiveClusterArgs {
     ///
     /// # Errors
     /// Fails if the kubeconfig cannot be read or has no such context.
-    pub fn default_namespace(&self) -> anyhow::Result<String> {
+    pub(crate) fn default_namespace(&self) -> anyhow::Result<String> {
         let config = runtime()?.block_on(self.config())?;
         Ok(config.default_namespace)
     }
@@ -334,7 +334,7 @@ impl LiveClusterArgs {
     /// # Errors
     /// Fails if no client can be created or `call` fails. Client errors and timeouts name the
     /// cluster.
-    pub fn try_with_client<T>(
+    pub(crate) fn try_with_client<T>(
         &self,
         call: impl AsyncFnOnce(Client) -> anyhow::Result<T>,
     ) -> anyhow::Result<T> {
@@ -371,7 +371,7 @@ fn runtime() -> anyhow::Result<Runtime> {
 /// Returns a failure for each chaos kind that could not be listed. `missed` names what was not done
 /// to its objects, such as `judged`.
 #[must_use]
-pub fn list_failures(cluster: &ClusterCache, missed: &str) -> Vec<InputFailure> {
+pub(crate) fn list_failures(cluster: &ClusterCache, missed: &str) -> Vec<InputFailure> {
     let kinds: BTreeSet<(&str, &str)> = chaos::kinds().collect();
     let reason = kinds.into_iter().filter_map(|(group, kind)| cluster.list_error(group, kind));
     let failure = |reason: &str| {

@@ -6,11 +6,11 @@ use crate::base::object::escape_to_one_line;
 
 /// A location in a file.
 #[derive(Debug, Clone, Serialize)]
-pub struct SourceLocation {
+pub(crate) struct SourceLocation {
     /// Path as given, or `-` for standard input.
-    pub file: String,
+    pub(crate) file: String,
     /// First line of the object, 1-based.
-    pub line: usize,
+    pub(crate) line: usize,
 }
 
 impl std::fmt::Display for SourceLocation {
@@ -22,7 +22,7 @@ impl std::fmt::Display for SourceLocation {
 impl SourceLocation {
     /// Creates a source without a line: a whole file, or a name that stands in for one.
     #[must_use]
-    pub fn without_line(file: impl Into<String>) -> Self {
+    pub(crate) fn without_line(file: impl Into<String>) -> Self {
         let file = file.into();
         let line = 0;
         Self { file, line }
@@ -30,7 +30,7 @@ impl SourceLocation {
 
     /// Returns the `file:line: ` prefix for messages, or an empty string if there is no line.
     #[must_use]
-    pub fn prefix(&self) -> String {
+    pub(crate) fn prefix(&self) -> String {
         match self.line {
             0 => String::new(),
             _ => format!("{self}: "),
@@ -40,21 +40,24 @@ impl SourceLocation {
 
 /// An input that could not be read.
 #[derive(Debug, Clone, Serialize)]
-pub struct InputFailure {
+pub(crate) struct InputFailure {
     /// Path as given.
-    pub file: String,
+    pub(crate) file: String,
     /// Line, 1-based. 0 if unknown.
-    pub line: usize,
+    pub(crate) line: usize,
     /// Column, 1-based. 0 if unknown.
-    pub column: usize,
+    pub(crate) column: usize,
     /// Description of the error and of what was expected.
-    pub message: String,
+    pub(crate) message: String,
 }
 
 impl InputFailure {
     /// Creates a failure at a location, without a column.
     #[must_use]
-    pub fn at(SourceLocation { file, line }: SourceLocation, message: impl Into<String>) -> Self {
+    pub(crate) fn at(
+        SourceLocation { file, line }: SourceLocation,
+        message: impl Into<String>,
+    ) -> Self {
         Self { file, line, column: 0, message: message.into() }
     }
 }
@@ -74,7 +77,7 @@ impl std::fmt::Display for InputFailure {
 /// Origin of the policies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum PolicyOrigin {
+pub(crate) enum PolicyOrigin {
     /// Passed with `--policy`.
     Given,
     /// In force in the world or live cluster.

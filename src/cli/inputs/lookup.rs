@@ -57,7 +57,9 @@ pub(crate) fn quotes_refusal(message: &str) -> bool {
 ///
 /// # Errors
 /// Fails if the request times out or returns an error.
-pub async fn with_timeout<T>(request: impl Future<Output = kube::Result<T>>) -> anyhow::Result<T> {
+pub(crate) async fn with_timeout<T>(
+    request: impl Future<Output = kube::Result<T>>,
+) -> anyhow::Result<T> {
     let limit = request_timeout::or(REQUEST_TIMEOUT);
     let result = tokio::time::timeout(limit, request).await;
     match result.with_context(|| format!("request {}", describe_timeout(limit)))? {
@@ -72,7 +74,7 @@ pub async fn with_timeout<T>(request: impl Future<Output = kube::Result<T>>) -> 
 
 /// Whether `error` is an API error with one of the given status codes.
 #[must_use]
-pub fn has_status(error: &anyhow::Error, codes: &[u16]) -> bool {
+pub(crate) fn has_status(error: &anyhow::Error, codes: &[u16]) -> bool {
     let api_error = error.downcast_ref::<ApiError>();
     api_error.is_some_and(|it| codes.contains(&it.code))
 }
@@ -80,7 +82,7 @@ pub fn has_status(error: &anyhow::Error, codes: &[u16]) -> bool {
 /// Whether the request got no definite response, so that it may have taken effect despite the
 /// error.
 #[must_use]
-pub fn is_outcome_unknown(error: &anyhow::Error) -> bool {
+pub(crate) fn is_outcome_unknown(error: &anyhow::Error) -> bool {
     let api_error = error.downcast_ref::<ApiError>();
     // 504 means that the API server stopped waiting for an operation that it had already started.
     api_error.is_none_or(|it| it.code == 504)
@@ -89,7 +91,7 @@ pub fn is_outcome_unknown(error: &anyhow::Error) -> bool {
 /// Adds a "not installed" explanation to a 404. Use it for requests that never return 404 on a
 /// cluster with firebreak's CRDs.
 #[must_use]
-pub fn explain_not_installed(error: anyhow::Error) -> anyhow::Error {
+pub(crate) fn explain_not_installed(error: anyhow::Error) -> anyhow::Error {
     if has_status(&error, &[404]) {
         error.context("firebreak is not installed in this cluster (its CRDs were not found); use --context to select another cluster")
     } else {
@@ -99,18 +101,18 @@ pub fn explain_not_installed(error: anyhow::Error) -> anyhow::Error {
 
 /// Returns the time from `since` to `now`, in whole seconds.
 #[must_use]
-pub fn elapsed(since: Timestamp, now: Timestamp) -> Duration {
+pub(crate) fn elapsed(since: Timestamp, now: Timestamp) -> Duration {
     let elapsed = Duration::try_from(now.duration_since(since)).unwrap_or_default();
     Duration::from_secs(elapsed.as_secs())
 }
 
 /// Namespace and name of an object, written on the command line as `NAME` or `NAMESPACE/NAME`.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct NamespacedName {
+pub(crate) struct NamespacedName {
     /// Namespace of the object.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the object.
-    pub name: String,
+    pub(crate) name: String,
 }
 
 impl fmt::Display for NamespacedName {
@@ -125,7 +127,7 @@ impl NamespacedName {
     ///
     /// # Errors
     /// Fails if the name is malformed, or its namespace conflicts with `--namespace`.
-    pub fn parse(
+    pub(crate) fn parse(
         text: &str,
         namespace_flag: Option<&str>,
         client: &Client,
@@ -158,13 +160,17 @@ impl NamespacedName {
 
     /// Returns the namespace and name of `object`.
     #[must_use]
-    pub fn from_object<K: Resource>(object: &K) -> Self {
+    pub(crate) fn from_object<K: Resource>(object: &K) -> Self {
         Self { namespace: object.namespace().unwrap_or_default(), name: object.name_any() }
     }
 
     /// Builds a "not found" error that suggests similar names from `existing`.
     #[must_use]
-    pub fn not_found(&self, kind: &str, existing: impl IntoIterator<Item = Self>) -> anyhow::Error {
+    pub(crate) fn not_found(
+        &self,
+        kind: &str,
+        existing: impl IntoIterator<Item = Self>,
+    ) -> anyhow::Error {
         let similar = existing.into_iter().filter_map(|it| {
             let other_namespace = it.namespace != self.namespace;
             Some((distance(&self.name, &it.name)?, other_namespace, it))
@@ -223,7 +229,7 @@ pub(crate) async fn require_namespace(client: &Client, name: Option<&str>) -> an
 ///
 /// # Errors
 /// Fails if the cluster does not serve the kind, since "not found" would then be misleading.
-pub async fn list_visible<K>(client: &Client, namespace: &str) -> anyhow::Result<Vec<K>>
+pub(crate) async fn list_visible<K>(client: &Client, namespace: &str) -> anyhow::Result<Vec<K>>
 where
     K: Resource<DynamicType = (), Scope = NamespaceResourceScope>,
     K: Clone + Debug + DeserializeOwned,

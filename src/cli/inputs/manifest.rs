@@ -39,11 +39,11 @@ pub struct Manifest {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ReadFailure {
     /// Path of the file.
-    pub file: String,
+    pub(crate) file: String,
     /// Position in the file, or `None` if the failure concerns the whole file.
-    pub position: Option<Position>,
+    pub(crate) position: Option<Position>,
     /// Message that describes what was found and what is accepted.
-    pub message: String,
+    pub(crate) message: String,
 }
 
 impl fmt::Display for ReadFailure {
@@ -73,7 +73,7 @@ pub struct ManifestSet {
     pub manifests: Vec<Manifest>,
     /// API group and kind of each typed list without items, which declares that no such objects
     /// exist.
-    pub none: Vec<(String, String)>,
+    pub(crate) none: Vec<(String, String)>,
     /// Documents that are not objects and were not checked.
     pub skipped: Vec<SkippedDocument>,
     /// Inputs that could not be read.
@@ -111,7 +111,7 @@ pub struct ManifestReader<'a> {
     /// Namespace for namespaced objects that do not specify one.
     pub namespace: &'a str,
     /// Maximum size of a document in bytes.
-    pub largest: usize,
+    pub(crate) largest: usize,
 }
 
 impl Default for ManifestReader<'_> {
@@ -134,14 +134,14 @@ enum Origin {
 impl<'a> ManifestReader<'a> {
     /// Creates a reader with this default namespace.
     #[must_use]
-    pub fn with_namespace(namespace: &'a str) -> Self {
+    pub(crate) fn with_namespace(namespace: &'a str) -> Self {
         Self { namespace, ..Self::default() }
     }
 
     /// Removes the document size limit. In a recorded world, one list may hold all objects of a
     /// kind.
     #[must_use]
-    pub fn without_size_limit(self) -> Self {
+    pub(crate) fn without_size_limit(self) -> Self {
         Self { largest: usize::MAX, ..self }
     }
 
@@ -198,7 +198,12 @@ impl<'a> ManifestReader<'a> {
 
     /// Reads an object or a list of objects that is embedded in a document of `file`.
     #[must_use]
-    pub fn read_embedded(&self, file: &str, value: Value, positions: Positions) -> ManifestSet {
+    pub(crate) fn read_embedded(
+        &self,
+        file: &str,
+        value: Value,
+        positions: Positions,
+    ) -> ManifestSet {
         let mut output = ManifestSet::default();
         let line = positions.start().line;
         let part = Document { value, line, positions };

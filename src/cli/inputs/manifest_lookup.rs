@@ -31,7 +31,7 @@ pub struct ManifestLookup {
 
 /// Returns the database kind of an object, or `None` if it is not a database.
 #[must_use]
-pub fn database_kind(object: &Object) -> Option<DatabaseKind> {
+pub(crate) fn database_kind(object: &Object) -> Option<DatabaseKind> {
     backup::kinds().find(|it| object.is(it.group, it.kind))
 }
 
@@ -65,7 +65,7 @@ impl ManifestLookup {
 
     /// Returns and clears the assumptions made since the last call.
     #[must_use]
-    pub fn take_assumptions(&self) -> Vec<String> {
+    pub(crate) fn take_assumptions(&self) -> Vec<String> {
         self.assumed.take().into_iter().collect()
     }
 

@@ -5,17 +5,17 @@
 
 pub mod cluster;
 pub mod databases;
-pub mod files;
-pub mod live;
+pub(crate) mod files;
+pub(crate) mod live;
 pub(crate) mod kubectl;
 pub mod manifest;
 pub(crate) mod edition;
-pub mod policies;
+pub(crate) mod policies;
 pub(crate) mod policy_candidates;
 pub(crate) mod policy_selection;
 pub(crate) mod policy_search;
 pub(crate) mod policy_files;
-pub mod scope;
+pub(crate) mod scope;
 pub mod manifest_lookup;
 pub(crate) mod project;
 pub(crate) mod project_lookup;
@@ -25,11 +25,11 @@ mod list;
 pub(crate) mod location;
 pub(crate) mod scenarios;
 pub mod examples;
-pub mod lookup;
+pub(crate) mod lookup;
 pub(crate) mod live_runs;
 pub(crate) mod session;
 pub(crate) mod selector;
-pub mod windows;
+pub(crate) mod windows;
 pub(crate) mod team;
 pub(crate) mod time;
 pub(crate) mod list_errors;
@@ -66,23 +66,23 @@ pub const DEFAULT_POLICIES: &str = crate::guard::policy::BUILT_IN_POLICIES;
 
 /// Arguments that select the cluster, the default namespace and the time.
 #[derive(Debug, Clone, clap::Args)]
-pub struct InputArgs {
+pub(crate) struct InputArgs {
     /// Source of the cluster state.
     #[command(flatten)]
-    pub meant: ClusterArgs,
+    pub(crate) meant: ClusterArgs,
     /// Namespace for objects that do not specify one. Defaults to the namespace of the kubeconfig
     /// context when reading a live cluster, as with kubectl, and to `default` otherwise
     #[arg(long, short)]
-    pub namespace: Option<String>,
+    pub(crate) namespace: Option<String>,
     /// Time at which to judge, in RFC 3339 format. Defaults to the current time. Without it, files are
     /// checked as of their snapshot, and without windows
     #[arg(long)]
-    pub now: Option<Timestamp>,
+    pub(crate) now: Option<Timestamp>,
 }
 
 /// Arguments that identify the user who would submit the objects.
 #[derive(Debug, Clone, clap::Args)]
-pub struct SubmitterArgs {
+pub(crate) struct SubmitterArgs {
     /// Username to judge the objects as, for rules about users. To impersonate a user when reading
     /// the cluster, use --read-as
     #[arg(long = "as", value_name = "USER", default_value = "")]
@@ -95,7 +95,7 @@ pub struct SubmitterArgs {
 impl SubmitterArgs {
     /// Returns the submitting user.
     #[must_use]
-    pub fn user(&self) -> User {
+    pub(crate) fn user(&self) -> User {
         User { groups: self.groups.clone(), ..User::named(&self.user) }
     }
 }
@@ -103,29 +103,29 @@ impl SubmitterArgs {
 /// A request to judge, with its source location.
 pub struct InputRequest {
     /// File and line that the request was read from.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// The request.
-    pub request: Request,
+    pub(crate) request: Request,
 }
 
 /// All inputs of a command.
-pub struct LoadedInputs {
+pub(crate) struct LoadedInputs {
     /// Requests to judge, sorted by file and line.
-    pub subjects: Vec<InputRequest>,
+    pub(crate) subjects: Vec<InputRequest>,
     /// State of the cluster.
-    pub inventory: Inventory,
+    pub(crate) inventory: Inventory,
     /// Policies and Exemptions found in the world, not yet compiled.
-    pub permitted: WorldPolicies,
+    pub(crate) permitted: WorldPolicies,
     /// Source of the objects that the backups of databases depend on.
-    pub sight: BackupContextSource,
+    pub(crate) sight: BackupContextSource,
     /// Time at which to judge.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
     /// Documents found in directories that are not Kubernetes objects.
-    pub skipped: Vec<SourceLocation>,
+    pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Field positions of the manifests, by file and line.
-    pub places: FieldPositions,
+    pub(crate) places: FieldPositions,
 }
 
 /// The inputs in one cluster of a repository. Only the first has what was skipped or could not be read.
@@ -140,14 +140,14 @@ pub(crate) struct ClusterInputs {
 }
 
 /// Field positions of manifests, keyed by the file and the first line of each manifest.
-pub type FieldPositions = BTreeMap<(String, usize), Positions>;
+pub(crate) type FieldPositions = BTreeMap<(String, usize), Positions>;
 
 impl InputArgs {
     /// Returns the namespace for objects that do not specify one.
     ///
     /// # Errors
     /// Fails if it has to come from the kubeconfig and cannot be read from there.
-    pub fn default_namespace(&self) -> anyhow::Result<String> {
+    pub(crate) fn default_namespace(&self) -> anyhow::Result<String> {
         match &self.namespace {
             Some(namespace) => Ok(namespace.clone()),
             None if self.meant.is_live()? => self.meant.live.default_namespace(),
@@ -373,7 +373,7 @@ impl InputRequest {
     ///
     /// # Errors
     /// Fails if the object is an invalid AdmissionReview.
-    pub fn from_object(
+    pub(crate) fn from_object(
         source: SourceLocation,
         object: Object,
         user: &User,
@@ -390,7 +390,7 @@ impl InputRequest {
 ///
 /// # Errors
 /// Fails if the object is an invalid AdmissionReview.
-pub fn request(object: Object, user: &User) -> anyhow::Result<Request> {
+pub(crate) fn request(object: Object, user: &User) -> anyhow::Result<Request> {
     if !object.is("admission.k8s.io", "AdmissionReview") {
         return Ok(Request::create(object.without_managed_fields(), user.clone()));
     }

@@ -32,11 +32,11 @@ const OTHER_KINDS: [&str; 9] = [
 
 /// Policies and Exemptions of a world.
 #[derive(Debug, Default)]
-pub struct WorldPolicies {
+pub(crate) struct WorldPolicies {
     /// The objects found in the world.
-    pub found: Vec<Object>,
+    pub(crate) found: Vec<Object>,
     /// Reason why the policies could not be listed, if so.
-    pub untold: Option<String>,
+    pub(crate) untold: Option<String>,
 }
 
 impl WorldPolicies {
@@ -55,7 +55,7 @@ impl WorldPolicies {
 
 /// Policies and BackupDefaults given as arguments, which override those of the cluster.
 #[derive(Default, Clone)]
-pub struct PolicyOverride {
+pub(crate) struct PolicyOverride {
     /// Policies and Exemptions.
     pub(super) named: Vec<Object>,
     /// BackupDefaults, or `None` if the paths have none.
@@ -84,7 +84,7 @@ impl PolicyOverride {
     /// # Errors
     /// Fails if an input cannot be read or does not compile, listing every problem. Also fails if
     /// the paths contain neither policies nor BackupDefaults, because nothing would be protected.
-    pub fn read(paths: &[String]) -> anyhow::Result<Self> {
+    pub(crate) fn read(paths: &[String]) -> anyhow::Result<Self> {
         if paths.is_empty() {
             return Ok(Self::default());
         }
@@ -117,7 +117,7 @@ impl PolicyOverride {
     /// Whether there is at least one policy. With only BackupDefaults, the policies of the cluster
     /// stay in force.
     #[must_use]
-    pub fn has_policies(&self) -> bool {
+    pub(crate) fn has_policies(&self) -> bool {
         self.named.iter().any(|object| object.is(GROUP, POLICY))
     }
 
@@ -203,13 +203,13 @@ impl ReadOptions<'_> {
 }
 
 /// The policies to judge with, and their origin.
-pub struct ActivePolicies {
+pub(crate) struct ActivePolicies {
     /// The policies.
-    pub set: PolicySet,
+    pub(crate) set: PolicySet,
     /// Origin of the policies.
-    pub origin: PolicyOrigin,
+    pub(crate) origin: PolicyOrigin,
     /// The BackupDefaults in force.
-    pub defaults: Vec<Object>,
+    pub(crate) defaults: Vec<Object>,
 }
 
 impl ActivePolicies {
@@ -220,7 +220,7 @@ impl ActivePolicies {
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
     #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
-    pub fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
+    pub(crate) fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
         PolicySelection::of(&overrides, world)?.compile()
     }
 
@@ -228,7 +228,7 @@ impl ActivePolicies {
     ///
     /// # Errors
     /// Fails if one does not compile, listing every problem.
-    pub fn backup_defaults(&self) -> anyhow::Result<Defaults> {
+    pub(crate) fn backup_defaults(&self) -> anyhow::Result<Defaults> {
         compile_defaults(&self.defaults)
     }
 }
@@ -264,7 +264,7 @@ fn into_objects(manifest_set: ManifestSet) -> anyhow::Result<Vec<Object>> {
 /// Whether other objects are judged by this one. An unknown kind in firebreak's API group is
 /// assumed to be meant as a policy, and so is one of its kinds in a misspelt group.
 #[must_use]
-pub fn is_policy_kind(object: &Object) -> bool {
+pub(crate) fn is_policy_kind(object: &Object) -> bool {
     let it = object.reference();
     it.group == GROUP && !OTHER_KINDS.contains(&it.kind.as_str()) || has_wrong_group(object)
 }

@@ -315,7 +315,7 @@ async fn list(client: &Client, kind: &str, namespace: &str) -> anyhow::Result<Ve
 ///
 /// # Errors
 /// Returns all validation errors in one message.
-pub fn compile_experiment(object: &Object) -> anyhow::Result<CompiledExperiment> {
+pub(crate) fn compile_experiment(object: &Object) -> anyhow::Result<CompiledExperiment> {
     CompiledExperiment::compile(object, ReferencedObjects::NONE).map_err(|errors| {
         let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
         anyhow::anyhow!("{}: {}", object.reference(), errors.join("; "))

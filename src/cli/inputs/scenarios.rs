@@ -12,7 +12,7 @@ use crate::run::disaster::{self, ScenarioList};
 ///
 /// # Errors
 /// Fails if the file cannot be read, or has no document or more than one.
-pub fn read_document(file: &Path) -> anyhow::Result<Document> {
+pub(crate) fn read_document(file: &Path) -> anyhow::Result<Document> {
     let text =
         files::read_file(file).map_err(|cause| anyhow::anyhow!("{}: {cause}", file.display()))?;
     let mut documents = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter();
@@ -29,7 +29,7 @@ pub fn read_document(file: &Path) -> anyhow::Result<Document> {
 ///
 /// # Errors
 /// Fails if the file cannot be read or contains no scenarios.
-pub fn read_scenarios(file: &Path) -> anyhow::Result<ScenarioList> {
+pub(crate) fn read_scenarios(file: &Path) -> anyhow::Result<ScenarioList> {
     let list = disaster::read(&read_document(file)?.value, None);
     if list.scenarios.is_empty() {
         bail!("{}: expected a list with at least one scenario", file.display());

@@ -28,7 +28,7 @@ const OTHER_CLUSTER_SCOPED: [(&str, &[&str]); 7] = [
 
 /// Whether objects of this kind are cluster-scoped.
 #[must_use]
-pub fn is_cluster_scoped(reference: &ObjectRef) -> bool {
+pub(crate) fn is_cluster_scoped(reference: &ObjectRef) -> bool {
     static WEBHOOK_KINDS: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
         resources()
             .filter(|resource| resource.scope == Scope::Cluster)

@@ -20,7 +20,7 @@ use crate::run::sanctioned::CompiledExperiment;
 
 /// Arguments that select the policies and the cluster to evaluate against.
 #[derive(Debug, Clone, Args)]
-pub struct ClusterPolicyArgs {
+pub(crate) struct ClusterPolicyArgs {
     /// Files or directories with policies to use instead of those in the world or live cluster
     #[arg(long)]
     policy: Vec<String>,
@@ -31,16 +31,16 @@ pub struct ClusterPolicyArgs {
 }
 
 /// Policies, and the cluster state that determines what they protect.
-pub struct ClusterPolicies {
+pub(crate) struct ClusterPolicies {
     /// The cluster state.
-    pub inventory: Inventory,
+    pub(crate) inventory: Inventory,
     /// The policies.
-    pub policies: PolicySet,
+    pub(crate) policies: PolicySet,
 }
 
 /// A closed window that prevents a tick from starting a run.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct BlockingWindow {
+pub(crate) struct BlockingWindow {
     /// Name of the policy.
     policy: String,
     /// Name of the blackout, or the allowed hours.
@@ -72,7 +72,7 @@ impl ClusterPolicyArgs {
     ///
     /// # Errors
     /// Fails if policies are given without a cluster, or two clusters are given.
-    pub fn is_given(&self) -> anyhow::Result<bool> {
+    pub(crate) fn is_given(&self) -> anyhow::Result<bool> {
         let has_cluster = self.target.is_live()? || !self.target.world.is_empty();
         if !has_cluster && !self.policy.is_empty() {
             bail!("--policy requires a cluster: specify --world or --context");
@@ -86,7 +86,7 @@ impl ClusterPolicyArgs {
     /// # Errors
     /// Fails if an input is unreadable or invalid. Continuing without a policy would make
     /// everything look permitted.
-    pub fn read(&self, manifests: &mut ManifestSet) -> anyhow::Result<ClusterPolicies> {
+    pub(crate) fn read(&self, manifests: &mut ManifestSet) -> anyhow::Result<ClusterPolicies> {
         let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
         let (inventory, permitted) = self.target.read_with(manifests, overrides.read_options())?;
         let policies = ActivePolicies::choose(overrides, permitted)?.set;
@@ -102,7 +102,7 @@ impl ClusterPolicies {
     /// experiment whose database or workload is unknown, returns the closed windows of every
     /// policy.
     #[must_use]
-    pub fn closed_windows(
+    pub(crate) fn closed_windows(
         &self,
         sanctioned: Option<&CompiledExperiment>,
         tick: Timestamp,
@@ -129,7 +129,7 @@ impl ClusterPolicies {
 
     /// Returns the reason that an experiment's target is unknown, or `None` if it is known.
     #[must_use]
-    pub fn unknown_target_reason(&self, sanctioned: &CompiledExperiment) -> Option<String> {
+    pub(crate) fn unknown_target_reason(&self, sanctioned: &CompiledExperiment) -> Option<String> {
         let at = Timestamp::UNIX_EPOCH;
         closed_windows(
             sanctioned,
@@ -144,7 +144,7 @@ impl ClusterPolicies {
 
 /// Describes why a tick is or may be skipped. Returns an empty string if no window is closed.
 #[must_use]
-pub fn describe_closed(closed: &[BlockingWindow]) -> String {
+pub(crate) fn describe_closed(closed: &[BlockingWindow]) -> String {
     let Some(first) = closed.first() else {
         return String::new();
     };

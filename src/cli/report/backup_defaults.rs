@@ -39,24 +39,24 @@ pub struct BackupPreview {
 
 /// A database without backups.
 #[derive(Debug, Clone, Serialize)]
-pub struct UnprotectedDatabase {
+pub(crate) struct UnprotectedDatabase {
     /// Location of the manifest.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Identity of the database.
-    pub object: ReportedObject,
+    pub(crate) object: ReportedObject,
     /// Reason that it has no backups.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Name of the BackupDefaults that would add backups when it is applied, or `null` if none
     /// would.
-    pub defaults: Option<String>,
+    pub(crate) defaults: Option<String>,
     /// Reason that no backups would be added. Empty if they would.
-    pub left: String,
+    pub(crate) left: String,
 }
 
 impl UnprotectedDatabase {
     /// Returns the message that follows "NAME has".
     #[must_use]
-    pub fn message(&self) -> String {
+    pub(crate) fn message(&self) -> String {
         let detail = match &self.defaults {
             Some(name) => format!("BackupDefaults {name} would add them"),
             None => self.left.clone(),
@@ -102,7 +102,7 @@ pub fn preview(input: &DatabaseQuery<'_>) -> Option<BackupPreview> {
 
 /// Formats the location and name of an object.
 #[must_use]
-pub fn title(source: &SourceLocation, it: &ReportedObject) -> String {
+pub(crate) fn title(source: &SourceLocation, it: &ReportedObject) -> String {
     format!("{}{it}", source.prefix())
 }
 
@@ -149,7 +149,7 @@ impl BackupPreview {
 
     /// Whether the database is patched or gets companion objects.
     #[must_use]
-    pub fn has_additions(&self) -> bool {
+    pub(crate) fn has_additions(&self) -> bool {
         !self.injection.patch.is_empty() || !self.companions.objects.is_empty()
     }
 
@@ -185,7 +185,7 @@ impl BackupPreview {
 
     /// Returns the report entry for the database if it has no backups as submitted.
     #[must_use]
-    pub fn unprotected(&self) -> Option<UnprotectedDatabase> {
+    pub(crate) fn unprotected(&self) -> Option<UnprotectedDatabase> {
         let reason = self.missing_before.clone()?;
         let gets_backups = self.missing_after.is_none();
         Some(UnprotectedDatabase {
@@ -206,7 +206,7 @@ impl BackupPreview {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn write_diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
+    pub(crate) fn write_diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
         let title = self.title();
         match (self.defaults_name().filter(|_| self.has_additions()), &self.missing_after) {
             (Some(name), None) => {
@@ -248,7 +248,7 @@ impl BackupPreview {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write_object_diff(
+pub(crate) fn write_object_diff(
     out: &mut dyn Write,
     source: &SourceLocation,
     name: &str,
@@ -277,7 +277,7 @@ fn write_unified_diff(
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write_notices(out: &mut dyn Write, previews: &[BackupPreview]) -> anyhow::Result<()> {
+pub(crate) fn write_notices(out: &mut dyn Write, previews: &[BackupPreview]) -> anyhow::Result<()> {
     let mut any = false;
     for preview in previews {
         let Some(unprotected) = preview.unprotected() else {

@@ -33,7 +33,7 @@ const MAX_SKIPPED_NAMES: usize = 3;
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write_skipped(
+pub(crate) fn write_skipped(
     out: &mut dyn Write,
     skipped: &[SourceLocation],
     failures: &[InputFailure],
@@ -54,7 +54,7 @@ pub fn write_skipped(
 
 /// Formats the names and origin of the policies that were used.
 #[must_use]
-pub fn policies_line(names: &[String], origin: PolicyOrigin) -> String {
+pub(crate) fn policies_line(names: &[String], origin: PolicyOrigin) -> String {
     let origin = match origin {
         PolicyOrigin::Given => "given",
         PolicyOrigin::World => "from the cluster",
@@ -70,7 +70,11 @@ pub fn policies_line(names: &[String], origin: PolicyOrigin) -> String {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write_not_judged(out: &mut dyn Write, label: &str, by_reason: &NotJudged) -> io::Result<()> {
+pub(crate) fn write_not_judged(
+    out: &mut dyn Write,
+    label: &str,
+    by_reason: &NotJudged,
+) -> io::Result<()> {
     for (reason, kinds) in by_reason {
         let kinds = kinds.iter().map(|(kind, count)| format!("{kind} {count}"));
         let kinds: Vec<String> = kinds.collect();
@@ -81,14 +85,18 @@ pub fn write_not_judged(out: &mut dyn Write, label: &str, by_reason: &NotJudged)
 
 /// Returns the number of objects that were not judged.
 #[must_use]
-pub fn total(by_reason: &NotJudged) -> usize {
+pub(crate) fn total(by_reason: &NotJudged) -> usize {
     by_reason.values().flat_map(|kinds| kinds.values()).sum()
 }
 
 /// Formats the totals on one line: the number of objects read, every count in `always`, and the
 /// nonzero counts in `if_nonzero`.
 #[must_use]
-pub fn counts_line(read: usize, always: &[(usize, &str)], if_nonzero: &[(usize, &str)]) -> String {
+pub(crate) fn counts_line(
+    read: usize,
+    always: &[(usize, &str)],
+    if_nonzero: &[(usize, &str)],
+) -> String {
     let present = if_nonzero.iter().filter(|(count, _)| *count > 0);
     let parts = always.iter().chain(present);
     let parts: Vec<String> = parts.map(|(count, label)| format!("{count} {label}")).collect();

@@ -5,9 +5,9 @@
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
-pub mod footer;
+pub(crate) mod footer;
 pub mod backup_defaults;
-pub mod formats;
+pub(crate) mod formats;
 pub(crate) mod templates;
 pub(crate) mod fleet;
 
@@ -23,66 +23,66 @@ use crate::cli::terminal::sanitize::escape_ci_commands_in_json;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
-pub use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
+pub(crate) use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
 
 /// Version of the JSON schemas.
-pub const VERSION: &str = "firebreak.dev/report/v1";
+pub(crate) const VERSION: &str = "firebreak.dev/report/v1";
 
 /// Output of `check --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct CheckReport {
+pub(crate) struct CheckReport {
     /// Schema version.
-    pub version: &'static str,
+    pub(crate) version: &'static str,
     /// Names of the policies that were used.
-    pub policies: Vec<String>,
+    pub(crate) policies: Vec<String>,
     /// Origin of the policies.
-    pub policies_from: PolicyOrigin,
+    pub(crate) policies_from: PolicyOrigin,
     /// One result per chaos object, sorted by file and line.
-    pub results: Vec<CheckResult>,
+    pub(crate) results: Vec<CheckResult>,
     /// Databases without backups. These do not cause a denial.
-    pub unprotected: Vec<UnprotectedDatabase>,
+    pub(crate) unprotected: Vec<UnprotectedDatabase>,
     /// Documents found in directories that are not Kubernetes objects and were not judged.
-    pub skipped: Vec<SourceLocation>,
+    pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Totals.
-    pub summary: Summary,
+    pub(crate) summary: Summary,
 }
 
 /// The verdict on one object.
 #[derive(Debug, Serialize)]
-pub struct CheckResult {
+pub(crate) struct CheckResult {
     /// Location of the manifest.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Identity of the object.
-    pub object: ReportedObject,
+    pub(crate) object: ReportedObject,
     /// `Allow`, `Warn` or `Deny`.
-    pub decision: &'static str,
+    pub(crate) decision: &'static str,
     /// Worst-case effects, one line each.
-    pub worst: Vec<String>,
+    pub(crate) worst: Vec<String>,
     /// All violations.
-    pub violations: Vec<ReportedViolation>,
+    pub(crate) violations: Vec<ReportedViolation>,
     /// Warnings for the author.
-    pub warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
     /// Changes that together would make the object allowed. Empty if none are known.
-    pub suggestion: Vec<Change>,
+    pub(crate) suggestion: Vec<Change>,
     /// Whether pods were inferred from manifests.
-    pub assumed: bool,
+    pub(crate) assumed: bool,
 }
 
 /// Identity of an object in a report.
 #[derive(Debug, Clone, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReportedObject {
+pub(crate) struct ReportedObject {
     /// Group and version.
-    pub api_version: String,
+    pub(crate) api_version: String,
     /// Kind.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Namespace, empty for cluster-scoped objects.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name.
-    pub name: String,
+    pub(crate) name: String,
 }
 
 impl std::fmt::Display for ReportedObject {
@@ -97,65 +97,65 @@ impl std::fmt::Display for ReportedObject {
 /// A violated limit.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReportedViolation {
+pub(crate) struct ReportedViolation {
     /// Machine-readable reason. A rule may define its own.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Name of the policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// The violated limit of the policy.
-    pub limit: String,
+    pub(crate) limit: String,
     /// The measured value.
-    pub measured: String,
+    pub(crate) measured: String,
     /// The permitted value.
-    pub permitted: String,
+    pub(crate) permitted: String,
     /// The field to change.
-    pub field: String,
+    pub(crate) field: String,
     /// Human-readable description.
-    pub message: String,
+    pub(crate) message: String,
     /// Description of what would be accepted.
-    pub remedy: String,
+    pub(crate) remedy: String,
     /// `Deny`, `Warn` or `Audit`.
-    pub enforcement: &'static str,
+    pub(crate) enforcement: &'static str,
     /// The Exemption that waives the violation, if any.
-    pub exempted_by: Option<String>,
+    pub(crate) exempted_by: Option<String>,
 }
 
 /// A suggested value for one field.
 #[derive(Debug, Serialize)]
-pub struct Change {
+pub(crate) struct Change {
     /// Path of the field.
-    pub field: String,
+    pub(crate) field: String,
     /// Suggested value.
-    pub value: Value,
+    pub(crate) value: Value,
 }
 
 /// Counts of objects that were not judged, by reason and then by kind.
-pub type NotJudged = BTreeMap<&'static str, BTreeMap<String, usize>>;
+pub(crate) type NotJudged = BTreeMap<&'static str, BTreeMap<String, usize>>;
 
 /// Totals over all inputs.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Summary {
+pub(crate) struct Summary {
     /// Objects read, whether or not they were judged.
-    pub read: usize,
+    pub(crate) read: usize,
     /// Chaos objects allowed without a policy warning.
-    pub allowed: usize,
+    pub(crate) allowed: usize,
     /// Chaos objects allowed with a policy warning.
-    pub warned: usize,
+    pub(crate) warned: usize,
     /// Chaos objects denied.
-    pub denied: usize,
+    pub(crate) denied: usize,
     /// Allowed objects that a policy in Audit mode would deny.
-    pub would_be_denied: usize,
+    pub(crate) would_be_denied: usize,
     /// Objects whose pods are not in the files, so that some limits were not evaluated.
-    pub partly_judged: usize,
+    pub(crate) partly_judged: usize,
     /// Denied objects that could not be understood, in whole or in part.
-    pub unreadable: usize,
+    pub(crate) unreadable: usize,
     /// Inputs that could not be read.
-    pub failed: usize,
+    pub(crate) failed: usize,
     /// Documents found in directories that are not Kubernetes objects.
-    pub skipped: usize,
+    pub(crate) skipped: usize,
     /// Objects that were not judged, by reason and kind.
-    pub not_judged: NotJudged,
+    pub(crate) not_judged: NotJudged,
 }
 
 impl From<&ObjectRef> for ReportedObject {
@@ -196,7 +196,7 @@ fn enforcement(enforcement: Enforcement) -> &'static str {
 
 impl Summary {
     /// Adds a verdict to the totals.
-    pub fn count(&mut self, verdict: &Verdict) {
+    pub(crate) fn count(&mut self, verdict: &Verdict) {
         self.read += 1;
         if let Some(reason) = verdict.passed {
             return count_not_judged(&mut self.not_judged, reason, &verdict.subject.kind);
@@ -213,14 +213,18 @@ impl Summary {
 }
 
 /// Counts an object that was not judged.
-pub fn count_not_judged(not_judged: &mut NotJudged, reason: &'static str, kind: &str) {
+pub(crate) fn count_not_judged(not_judged: &mut NotJudged, reason: &'static str, kind: &str) {
     let kinds = not_judged.entry(reason).or_default();
     *kinds.entry(kind.to_owned()).or_default() += 1;
 }
 
 /// Builds the report entry for one object.
 #[must_use]
-pub fn build_check_result(source: SourceLocation, verdict: &Verdict, assumed: bool) -> CheckResult {
+pub(crate) fn build_check_result(
+    source: SourceLocation,
+    verdict: &Verdict,
+    assumed: bool,
+) -> CheckResult {
     let changes = verdict.suggestion.iter().flat_map(|suggestion| &suggestion.changes);
     CheckResult {
         source,
@@ -240,7 +244,7 @@ pub fn build_check_result(source: SourceLocation, verdict: &Verdict, assumed: bo
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write(out: &mut dyn Write, report: &impl Serialize) -> anyhow::Result<()> {
+pub(crate) fn write(out: &mut dyn Write, report: &impl Serialize) -> anyhow::Result<()> {
     let json = escape_ci_commands_in_json(&serde_json::to_string_pretty(report)?);
     out.write_all(json.as_bytes())?;
     writeln!(out)?;

@@ -1,7 +1,7 @@
 //! What every command needs to print: styles, columns, safe text, and the exit code.
 
-pub mod style;
-pub mod sanitize;
+pub(crate) mod style;
+pub(crate) mod sanitize;
 pub(crate) mod columns;
 pub(crate) mod yaml_text;
 pub(crate) mod output;
@@ -11,7 +11,7 @@ use clap::ValueEnum;
 
 /// Output format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-pub enum Format {
+pub(crate) enum Format {
     /// Human-readable text.
     #[default]
     Text,
@@ -21,7 +21,7 @@ pub enum Format {
 
 /// Result of a command. Determines the exit code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Outcome {
+pub(crate) enum Outcome {
     /// Nothing was denied.
     Fine,
     /// An object was denied, or a result did not match its expectation.
@@ -35,7 +35,7 @@ pub enum Outcome {
 impl Outcome {
     /// Returns the outcome for the given numbers of denials and unreadable inputs.
     #[must_use]
-    pub fn from_counts(denied: usize, failed: usize) -> Self {
+    pub(crate) fn from_counts(denied: usize, failed: usize) -> Self {
         match (denied, failed) {
             (_, 1..) => Self::Failed,
             (1.., 0) => Self::Denied,

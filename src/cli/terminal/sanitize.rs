@@ -19,7 +19,7 @@ const CI_COMMAND_PREFIXES: [&str; 3] = ["##[", "##vso[", "##teamcity["];
 ///
 /// # Errors
 /// Fails if `render` fails or the output cannot be written.
-pub fn write_sanitized<T, E: From<io::Error>>(
+pub(crate) fn write_sanitized<T, E: From<io::Error>>(
     out: &mut dyn Write,
     render: impl FnOnce(&mut dyn Write) -> Result<T, E>,
 ) -> Result<T, E> {
@@ -32,7 +32,7 @@ pub fn write_sanitized<T, E: From<io::Error>>(
 
 /// Escapes invisible characters and CI commands, keeping only firebreak's own colour sequences.
 #[must_use]
-pub fn sanitize_text(text: &str) -> String {
+pub(crate) fn sanitize_text(text: &str) -> String {
     if !text.contains('\u{1b}') {
         return escape_ci_commands(&escape_invisible(text));
     }
@@ -60,7 +60,7 @@ pub(crate) fn redirect_diagnostics(sink: impl Fn(&str) + 'static) {
 }
 
 /// Prints a sanitized diagnostic message to stderr.
-pub fn print_diagnostic(text: &str) {
+pub(crate) fn print_diagnostic(text: &str) {
     if DIAGNOSTIC_SINK.with_borrow(|sink| sink.as_ref().inspect(|sink| sink(text)).is_some()) {
         return;
     }
@@ -79,7 +79,7 @@ fn split_colored(text: &str) -> Option<(&str, &str, &str)> {
 
 /// Inserts a space into every sequence that a CI runner would treat as the start of a command.
 #[must_use]
-pub fn escape_ci_commands(text: &str) -> String {
+pub(crate) fn escape_ci_commands(text: &str) -> String {
     if !text.contains("::") && !text.contains("##") {
         return text.to_owned();
     }
@@ -102,7 +102,7 @@ pub fn escape_ci_commands(text: &str) -> String {
 /// Escapes CI commands in JSON without changing its value, so that it is safe to print to a log.
 /// Commands that are recognized mid-line start with `##`, which can only occur inside JSON strings.
 #[must_use]
-pub fn escape_ci_commands_in_json(json: &str) -> String {
+pub(crate) fn escape_ci_commands_in_json(json: &str) -> String {
     json.replace("##", r"#\u0023")
 }
 

@@ -6,12 +6,12 @@ use crate::api::experiment::status::RunOutcome;
 use crate::guard::judge::Decision;
 
 /// Colours text according to its meaning.
-pub struct Paint;
+pub(crate) struct Paint;
 
 impl Paint {
     /// Colours text by decision.
     #[must_use]
-    pub fn decision(decision: Decision, text: &str) -> String {
+    pub(crate) fn decision(decision: Decision, text: &str) -> String {
         let colour = match decision {
             Decision::Allow => AnsiColor::Green,
             Decision::Warn => AnsiColor::Yellow,
@@ -22,7 +22,7 @@ impl Paint {
 
     /// Colours text by the outcome of a run.
     #[must_use]
-    pub fn outcome(outcome: RunOutcome, text: &str) -> String {
+    pub(crate) fn outcome(outcome: RunOutcome, text: &str) -> String {
         let colour = match outcome {
             RunOutcome::Passed => AnsiColor::Green,
             RunOutcome::Failed | RunOutcome::Error => AnsiColor::Red,
@@ -35,13 +35,13 @@ impl Paint {
 
     /// Colours a warning.
     #[must_use]
-    pub fn warning(text: &str) -> String {
+    pub(crate) fn warning(text: &str) -> String {
         paint(AnsiColor::Yellow, text)
     }
 
     /// Colours an error, such as an unreadable input.
     #[must_use]
-    pub fn failure(text: &str) -> String {
+    pub(crate) fn failure(text: &str) -> String {
         paint(AnsiColor::Red, text)
     }
 }

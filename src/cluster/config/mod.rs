@@ -25,20 +25,20 @@ pub struct Config {
     /// Namespace that firebreak runs in.
     pub namespace: String,
     /// Path of the kubeconfig. `None` uses the pod's ServiceAccount.
-    pub kubeconfig: Option<PathBuf>,
+    pub(crate) kubeconfig: Option<PathBuf>,
     /// Kubeconfig context. `None` uses the current context.
-    pub context: Option<String>,
+    pub(crate) context: Option<String>,
     /// Source of the serving certificate.
     pub certificates: CertificateSource,
     /// Path of the CA bundle that verifies client certificates. `None` disables client
     /// authentication.
     pub client_ca_file: Option<PathBuf>,
     /// Names accepted in client certificates. Empty accepts any name.
-    pub client_names: Vec<String>,
+    pub(crate) client_names: Vec<String>,
     /// Maximum staleness of the watch cache.
     pub staleness: Duration,
     /// Interval between audits of existing objects. Zero disables audits.
-    pub audit: Duration,
+    pub(crate) audit: Duration,
     /// Graceful shutdown settings.
     pub drain: DrainConfig,
     /// Logging settings.
@@ -48,18 +48,18 @@ pub struct Config {
     /// Accounts of chaos tools and database operators, in addition to the built-in ones.
     pub accounts: Accounts,
     /// Settings for recording admission reviews, if enabled.
-    pub record: Option<RecordingConfig>,
+    pub(crate) record: Option<RecordingConfig>,
     /// Retention of the history.
-    pub history: HistoryConfig,
+    pub(crate) history: HistoryConfig,
 }
 
 /// Time for which the history is retained.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct HistoryConfig {
+pub(crate) struct HistoryConfig {
     /// Retention of denials. Zero disables their history.
-    pub denials: Duration,
+    pub(crate) denials: Duration,
     /// Retention of the summaries of runs.
-    pub runs: Duration,
+    pub(crate) runs: Duration,
 }
 
 /// Source of the serving certificate.
@@ -96,7 +96,7 @@ pub struct DrainConfig {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct LogConfig {
     /// Minimum level.
-    pub level: LogLevel,
+    pub(crate) level: LogLevel,
     /// Output format.
     pub format: LogFormat,
 }
@@ -114,7 +114,7 @@ pub struct RecordingConfig {
 
 /// Minimum log level.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub enum LogLevel {
+pub(crate) enum LogLevel {
     /// Failures that stop firebreak from working.
     Error,
     /// Problems that an administrator should investigate.

@@ -45,7 +45,7 @@ impl BackupCache {
 
     /// Whether a change to objects of this kind can change the cache.
     #[must_use]
-    pub fn depends_on(group: &str, kind: &str) -> bool {
+    pub(crate) fn depends_on(group: &str, kind: &str) -> bool {
         (group, kind) == ("", "Namespace") || kinds().any(|it| it == (group, kind))
     }
 
@@ -97,7 +97,7 @@ impl BackupCache {
 
     /// Returns the valid BackupDefaults.
     #[must_use]
-    pub fn defaults(&self) -> &Defaults {
+    pub(crate) fn defaults(&self) -> &Defaults {
         &self.defaults
     }
 
@@ -121,7 +121,7 @@ impl BackupCache {
     }
 
     /// Returns all BackupDefaults objects, valid or not.
-    pub fn defaults_objects(&self) -> impl Iterator<Item = &Object> {
+    pub(crate) fn defaults_objects(&self) -> impl Iterator<Item = &Object> {
         let defaults_objects = self.objects.get(&(GROUP, KIND));
         let defaults_objects = defaults_objects.and_then(|it| it.as_ref().ok());
         defaults_objects.into_iter().flatten().map(Arc::as_ref)
@@ -129,14 +129,19 @@ impl BackupCache {
 
     /// Returns the reason why BackupDefaults cannot be listed, if any.
     #[must_use]
-    pub fn unavailable_reason(&self) -> Option<&str> {
+    pub(crate) fn unavailable_reason(&self) -> Option<&str> {
         self.unknown.as_deref()
     }
 
     /// Returns the objects of a kind in `namespace`, or in all namespaces if it is empty. Returns
     /// `None` if the kind is not cached or cannot be listed.
     #[must_use]
-    pub fn objects_of_kind(&self, group: &str, kind: &str, namespace: &str) -> Option<Vec<Object>> {
+    pub(crate) fn objects_of_kind(
+        &self,
+        group: &str,
+        kind: &str,
+        namespace: &str,
+    ) -> Option<Vec<Object>> {
         let all = self.objects.iter().find(|(it, _)| **it == (group, kind));
         let all = all?.1.as_ref().ok()?;
         let order = |object: &Arc<Object>| {
@@ -152,12 +157,12 @@ impl BackupCache {
 
     /// Whether the storage of the named BackupDefaults was verified for their current generation.
     #[must_use]
-    pub fn is_reachable(&self, defaults: &str) -> bool {
+    pub(crate) fn is_reachable(&self, defaults: &str) -> bool {
         self.reachable.contains(defaults)
     }
 
     /// Logs the BackupDefaults errors that are new since `before`.
-    pub fn log_new_problems(&self, before: &Self) {
+    pub(crate) fn log_new_problems(&self, before: &Self) {
         for problem in self.broken.iter().filter(|it| !before.broken.contains(it)) {
             tracing::error!(%problem, "invalid BackupDefaults are ignored until they are fixed");
         }

@@ -19,7 +19,7 @@ impl Changes {
     }
 
     /// Waits for a change since the previous call. Cancel safe.
-    pub async fn next(&mut self) {
+    pub(crate) async fn next(&mut self) {
         if let Some(receiver) = &mut self.0
             && receiver.changed().await.is_ok()
         {

@@ -62,7 +62,7 @@ pub async fn connect(access: &ClientOptions) -> anyhow::Result<Client> {
 ///
 /// # Errors
 /// Fails if the credentials cannot be read.
-pub fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> {
+pub(crate) fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> {
     let server = config.cluster_url.clone();
     let mut config = configure(config, access);
     let plugin = ExecPlugin::take_from(&mut config)?;
@@ -84,7 +84,7 @@ pub fn client(config: Config, access: &ClientOptions) -> anyhow::Result<Client> 
 /// # Errors
 /// Fails if the configuration cannot be loaded. The error names the source that was tried.
 #[allow(clippy::unused_async, reason = "the signature is public API")]
-pub async fn config(source: &ConfigSource) -> anyhow::Result<Config> {
+pub(crate) async fn config(source: &ConfigSource) -> anyhow::Result<Config> {
     let loaded = load_config(source);
     let config = loaded.with_context(|| {
         format!("failed to load the Kubernetes client configuration from {source}")

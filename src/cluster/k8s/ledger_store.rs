@@ -98,7 +98,7 @@ impl KubeLedgerStore {
     }
 
     /// Keeps a cache of the ledgers current until cancelled.
-    pub async fn watch(&self) {
+    pub(crate) async fn watch(&self) {
         self.cache.run().await;
     }
 }

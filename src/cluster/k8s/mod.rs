@@ -41,10 +41,8 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-pub use crate::admit::account;
-
 /// Source of the current time. Tests pass their own.
 pub type Clock = Arc<dyn Fn() -> Timestamp + Send + Sync>;
 
 /// A background task of the server.
-pub type Task = Pin<Box<dyn Future<Output = ()> + Send>>;
+pub(crate) type Task = Pin<Box<dyn Future<Output = ()> + Send>>;

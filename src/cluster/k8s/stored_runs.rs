@@ -338,7 +338,7 @@ fn empty_experiment(stored: &StoredRun) -> crate::chaos::Experiment {
 ///
 /// # Errors
 /// Returns the API server's message if the list fails.
-pub async fn list_experiments(client: Client) -> Result<Vec<Object>, String> {
+pub(crate) async fn list_experiments(client: Client) -> Result<Vec<Object>, String> {
     let found = list_all(&DynamicClient::new(client), KIND).await;
     found.map_err(|failure| failure.to_string())
 }

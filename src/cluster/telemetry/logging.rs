@@ -21,7 +21,7 @@ use crate::guard::policy::Violation;
 /// # Errors
 ///
 /// Fails if a logger is already installed.
-pub fn init(log: LogConfig) -> anyhow::Result<()> {
+pub(crate) fn init(log: LogConfig) -> anyhow::Result<()> {
     let level = level_filter(log.level);
     let targets =
         Targets::new().with_target("firebreak", level).with_default(level.min(LevelFilter::WARN));
@@ -55,7 +55,7 @@ fn level_filter(level: LogLevel) -> LevelFilter {
 
 /// Logs a verdict. Requests that pass without being judged are logged at debug level. So are dry
 /// runs that violate nothing, which GitOps controllers send for every object at every sync.
-pub fn log_verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) {
+pub(crate) fn log_verdict(uid: &str, request: &Request, verdict: &Verdict, took: Duration) {
     macro_rules! line {
         ($level:expr) => {
             tracing::event!(
@@ -91,7 +91,12 @@ fn reasons(verdict: &Verdict) -> String {
 
 /// Logs the outcome of applying backup defaults to a database. An outcome without a patch or
 /// warnings is logged at debug level.
-pub fn log_backup_injection(uid: &str, request: &Request, injection: &Injection, took: Duration) {
+pub(crate) fn log_backup_injection(
+    uid: &str,
+    request: &Request,
+    injection: &Injection,
+    took: Duration,
+) {
     let left = injection.left.as_ref();
     macro_rules! line {
         ($level:expr) => {

@@ -2,6 +2,6 @@
 
 #![allow(clippy::disallowed_methods, reason = "the shell does I/O and reads the clock")]
 
-pub mod logging;
+pub(crate) mod logging;
 pub mod metrics;
 pub mod traces;

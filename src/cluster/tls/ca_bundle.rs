@@ -22,7 +22,7 @@ use super::cert_info::CertInfo;
 use crate::base::backoff::exponential_delay;
 
 /// Reads and patches the webhook configurations that call firebreak.
-pub struct CaBundleInjector {
+pub(crate) struct CaBundleInjector {
     validating: Api<ValidatingWebhookConfiguration>,
     mutating: Api<MutatingWebhookConfiguration>,
     names: Vec<String>,
@@ -41,7 +41,7 @@ enum ConfigurationKind {
 
 /// One webhook that calls firebreak's Service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct WebhookBundle {
+pub(crate) struct WebhookBundle {
     kind: ConfigurationKind,
     configuration: String,
     configuration_uid: Option<String>,
@@ -67,7 +67,12 @@ impl CaBundleInjector {
     /// Creates an injector for the webhooks in the named configurations that call the given
     /// Service.
     #[must_use]
-    pub fn for_service(client: Client, names: Vec<String>, namespace: &str, service: &str) -> Self {
+    pub(crate) fn for_service(
+        client: Client,
+        names: Vec<String>,
+        namespace: &str,
+        service: &str,
+    ) -> Self {
         Self {
             validating: Api::all(client.clone()),
             mutating: Api::all(client),
@@ -83,7 +88,7 @@ impl CaBundleInjector {
     /// # Errors
     ///
     /// Fails if an API request fails.
-    pub async fn read(&self) -> kube::Result<Vec<WebhookBundle>> {
+    pub(crate) async fn read(&self) -> kube::Result<Vec<WebhookBundle>> {
         let mut entries = Vec::new();
         for name in &self.names {
             let configuration = self.validating.get_opt(name).await?.unwrap_or_default();
@@ -146,7 +151,7 @@ impl CaBundleInjector {
     /// # Errors
     ///
     /// Fails if an API request fails.
-    pub async fn inject(&mut self, cas: &[&str], now: Timestamp) -> kube::Result<()> {
+    pub(crate) async fn inject(&mut self, cas: &[&str], now: Timestamp) -> kube::Result<()> {
         let entries = self.read().await?;
         let kinds = [ConfigurationKind::Validating, ConfigurationKind::Mutating];
         let names = self.names.clone().into_iter();
@@ -240,7 +245,7 @@ impl WriteBackoff {
 impl WebhookBundle {
     /// Whether this webhook's `caBundle` contains all certificates in `ca`.
     #[must_use]
-    pub fn trusts(&self, ca: &str) -> bool {
+    pub(crate) fn trusts(&self, ca: &str) -> bool {
         let trusted = parse_valid_certificates(self.bundle.as_deref().unwrap_or_default());
         let required = parse_valid_certificates(ca.as_bytes());
         required.iter().all(|required| trusted.contains(required))

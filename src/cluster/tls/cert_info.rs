@@ -13,7 +13,7 @@ pub struct CertInfo {
     /// End of the validity period (`notAfter`).
     pub until: Timestamp,
     /// Common names and DNS subject alternative names.
-    pub names: Vec<String>,
+    pub(crate) names: Vec<String>,
 }
 
 impl CertInfo {

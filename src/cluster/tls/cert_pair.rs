@@ -16,7 +16,7 @@ use super::{CertError, parse_certificates, provider};
 pub struct CertPair {
     pub(super) certified: Arc<CertifiedKey>,
     /// Validity period and names of the leaf certificate.
-    pub facts: CertInfo,
+    pub(crate) facts: CertInfo,
 }
 
 impl CertPair {

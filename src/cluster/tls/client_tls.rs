@@ -19,7 +19,7 @@ use super::provider;
 /// # Errors
 ///
 /// Fails if TLS cannot be configured.
-pub fn public_client_config(verify: bool) -> anyhow::Result<ClientConfig> {
+pub(crate) fn public_client_config(verify: bool) -> anyhow::Result<ClientConfig> {
     let mut roots = RootCertStore::empty();
     roots.extend(webpki_roots::TLS_SERVER_ROOTS.iter().cloned());
     let builder = ClientConfig::builder_with_provider(provider())
@@ -42,7 +42,7 @@ pub fn public_client_config(verify: bool) -> anyhow::Result<ClientConfig> {
 /// # Errors
 ///
 /// Fails if `host` is invalid or the server is not trusted.
-pub async fn connect(
+pub(crate) async fn connect(
     config: ClientConfig,
     host: &str,
     stream: TcpStream,

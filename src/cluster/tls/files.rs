@@ -17,7 +17,7 @@ use super::serving::ServingCert;
 use crate::cluster::k8s::Clock;
 
 /// Interval at which the files are polled.
-pub const POLL_INTERVAL: Duration = Duration::from_secs(3);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_secs(3);
 
 /// Serves the certificate and key in these files, and reloads them on change. Never returns.
 pub async fn reload_serving_cert(

@@ -8,12 +8,12 @@
 pub mod cert_info;
 pub mod cert_pair;
 pub mod client_ca;
-pub mod serving;
+pub(crate) mod serving;
 pub mod files;
-pub mod self_signed;
+pub(crate) mod self_signed;
 pub mod ca;
 pub mod rotation;
-pub mod ca_bundle;
+pub(crate) mod ca_bundle;
 pub mod secret;
 mod client_tls;
 pub(crate) mod http_client;
@@ -25,9 +25,10 @@ use rustls::pki_types::CertificateDer;
 use rustls::pki_types::pem::PemObject as _;
 use rustls::{ClientConfig, RootCertStore};
 
-pub use client_tls::{connect, public_client_config};
+pub(crate) use client_tls::{connect, public_client_config};
 pub use self_signed::EphemeralCa;
-pub use serving::{HttpVersion, ServingCert, TlsConnection};
+pub(crate) use serving::HttpVersion;
+pub use serving::ServingCert;
 
 /// Error in loading or issuing a certificate, key or CA.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]

@@ -45,29 +45,29 @@ impl Default for RotationConfig {
 
 /// Stored CAs and serving certificate. It contains private keys, so it does not implement `Debug`.
 #[derive(Clone, PartialEq, Eq, Default)]
-pub struct CertState {
+pub(crate) struct CertState {
     /// The signing CA.
-    pub authority: IssuedCert,
+    pub(crate) authority: IssuedCert,
     /// Previous CAs that are still trusted.
-    pub former: Vec<String>,
+    pub(crate) former: Vec<String>,
     /// The next CA, which signs once it is trusted everywhere.
-    pub next: Option<IssuedCert>,
+    pub(crate) next: Option<IssuedCert>,
     /// Time since which `next` has been trusted everywhere.
-    pub trusted: Option<Timestamp>,
+    pub(crate) trusted: Option<Timestamp>,
     /// The serving certificate.
-    pub leaf: IssuedCert,
+    pub(crate) leaf: IssuedCert,
 }
 
 impl CertState {
     /// Whether the serving certificate and key parse and match, ignoring expiry.
     #[must_use]
-    pub fn has_valid_pair(&self) -> bool {
+    pub(crate) fn has_valid_pair(&self) -> bool {
         let IssuedCert { certificate, key } = &self.leaf;
         CertPair::from_pem(certificate.as_bytes(), key.as_bytes(), Timestamp::MIN).is_ok()
     }
 
     /// Returns all CAs that must be trusted, starting with the signing CA.
-    pub fn trusted_cas(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn trusted_cas(&self) -> impl Iterator<Item = &str> {
         let next = self.next.as_ref().map(|next| next.certificate.as_str());
         let former = self.former.iter().map(String::as_str);
         let signing = std::iter::once(self.authority.certificate.as_str());
@@ -77,15 +77,15 @@ impl CertState {
 
 /// Inputs of a rotation step.
 #[derive(Clone, Copy)]
-pub struct RotationContext<'s> {
+pub(crate) struct RotationContext<'s> {
     /// Names that the serving certificate must have.
-    pub names: &'s [String],
+    pub(crate) names: &'s [String],
     /// Whether every webhook configuration trusts the given CA.
-    pub trusts: &'s dyn Fn(&str) -> bool,
+    pub(crate) trusts: &'s dyn Fn(&str) -> bool,
     /// Lifetimes and rotation timing.
-    pub terms: &'s RotationConfig,
+    pub(crate) terms: &'s RotationConfig,
     /// Current time.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
 }
 
 /// Returns the next state and the reason for the change, or `None` if no change is needed.
@@ -93,7 +93,7 @@ pub struct RotationContext<'s> {
 /// # Errors
 ///
 /// Fails if a certificate cannot be issued.
-pub fn next_state(
+pub(crate) fn next_state(
     state: Option<&CertState>,
     context: RotationContext<'_>,
 ) -> Result<Option<(CertState, &'static str)>, CertError> {

@@ -23,7 +23,7 @@ use super::serving::ServingCert;
 use crate::cluster::k8s::Clock;
 
 /// Interval at which the Secret and the webhook configurations are polled.
-pub const POLL_INTERVAL: Duration = Duration::from_secs(10);
+pub(crate) const POLL_INTERVAL: Duration = Duration::from_secs(10);
 /// Poll interval while no certificate is loaded.
 const STARTUP_POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Time in which every replica checks the `caBundle`.

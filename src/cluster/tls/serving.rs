@@ -24,7 +24,7 @@ const ALPN_PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
 
 /// HTTP version negotiated by ALPN.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum HttpVersion {
+pub(crate) enum HttpVersion {
     /// HTTP/1.1.
     Http1,
     /// HTTP/2.
@@ -36,9 +36,9 @@ pub struct TlsConnection {
     /// Encrypted stream.
     pub stream: TlsStream<TcpStream>,
     /// Negotiated HTTP version.
-    pub protocol: HttpVersion,
+    pub(crate) protocol: HttpVersion,
     /// Names in the client certificate. Empty if client authentication is disabled.
-    pub caller: Vec<String>,
+    pub(crate) caller: Vec<String>,
 }
 
 /// The current serving certificate. It can be replaced without closing connections.

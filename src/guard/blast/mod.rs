@@ -35,9 +35,8 @@ mod dependents;
 pub(crate) use blocked::{BlockedConnection, blocked_connections};
 pub(crate) use dependents::{DependencyLoss, lost_dependencies};
 pub(crate) use outage::measure_outage;
-pub use radius::{
-    BlastRadius, BudgetImpact, ConcurrentExperiment, FaultReach, Impact, UnresolvedItem, VoterLoss,
-};
+pub use radius::{BlastRadius, BudgetImpact, Impact};
+pub(crate) use radius::{ConcurrentExperiment, FaultReach, UnresolvedItem};
 pub(crate) use stalls::{Stall, StallCause, stalls};
 
 use std::collections::BTreeSet;

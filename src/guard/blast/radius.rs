@@ -18,13 +18,13 @@ pub struct BlastRadius {
     /// Every pod that some draw can hit, ascending.
     pub candidates: Vec<PodId>,
     /// Namespaces of the candidates, sorted.
-    pub namespaces: Vec<String>,
+    pub(crate) namespaces: Vec<String>,
     /// Zones of the candidates' nodes, sorted.
     pub zones: Vec<String>,
     /// The pods of one worst-case draw.
     pub witness: Vec<PodId>,
     /// Longest lifetime among the faults.
-    pub lifetime: Option<Lifetime>,
+    pub(crate) lifetime: Option<Lifetime>,
     /// PodDisruptionBudgets that the worst case would violate or affect.
     pub budgets: Vec<BudgetImpact>,
     /// Items that could not be resolved. Each exceeds every limit.
@@ -85,7 +85,7 @@ pub struct Impact {
     /// experiment takes down no member.
     pub quorum_kept: Option<bool>,
     /// The quorum of a subset of the members that the worst case for that subset loses, if any.
-    pub voters_lost: Option<VoterLoss>,
+    pub(crate) voters_lost: Option<VoterLoss>,
     /// The worst effect on a member.
     pub effect: Effect,
     /// Every effect on a member, sorted.
@@ -98,17 +98,17 @@ pub struct Impact {
 
 /// Worst case for a subset of a database's members that has its own quorum.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct VoterLoss {
+pub(crate) struct VoterLoss {
     /// Plural noun for the voters, such as `controllers`.
-    pub name: String,
+    pub(crate) name: String,
     /// Number of voters that are healthy now.
-    pub healthy: u32,
+    pub(crate) healthy: u32,
     /// Number of healthy voters left.
-    pub remaining: u32,
+    pub(crate) remaining: u32,
     /// Number of voters that must remain.
-    pub needs: u32,
+    pub(crate) needs: u32,
     /// The voters lost.
-    pub witness: Vec<PodId>,
+    pub(crate) witness: Vec<PodId>,
 }
 
 /// Worst-case impact on a PodDisruptionBudget.
@@ -121,14 +121,14 @@ pub struct BudgetImpact {
     /// Number of disruptions that it currently allows.
     pub allowed: u32,
     /// Indexes of the experiment's faults that reach it.
-    pub faults: Vec<usize>,
+    pub(crate) faults: Vec<usize>,
 }
 
 /// A part of an experiment, or a live object, that could not be resolved.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UnresolvedItem {
     /// Index of the fault; `None` for a live object in the cluster.
-    pub fault: Option<usize>,
+    pub(crate) fault: Option<usize>,
     /// Human-readable description of the problem.
     pub what: String,
 }

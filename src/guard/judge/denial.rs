@@ -85,7 +85,7 @@ pub(super) fn validate_policy(request: &Request, object: &Object) -> Verdict {
 /// Returns the verdict on a configuration object, such as a policy: denied if there are compile
 /// errors.
 #[must_use]
-pub fn compilation_verdict(request: &Request, errors: Vec<PolicyError>) -> Verdict {
+pub(crate) fn compilation_verdict(request: &Request, errors: Vec<PolicyError>) -> Verdict {
     Verdict::of(request, errors.into_iter().map(compile_violation).collect())
 }
 

@@ -205,7 +205,7 @@ impl Assessment {
     /// Returns the warnings for each reachable database whose state may have been read incorrectly
     /// or may be out of date.
     #[must_use]
-    pub fn state_warnings(&self, inventory: &Inventory) -> Vec<String> {
+    pub(crate) fn state_warnings(&self, inventory: &Inventory) -> Vec<String> {
         let reached = self.blast.impacts.iter().map(|impact| impact.group);
         let warning = |id| {
             let group = inventory.group(id);

@@ -16,7 +16,7 @@ mod suggest;
 mod undeclared;
 mod verdict;
 
-pub use denial::compilation_verdict;
+pub(crate) use denial::compilation_verdict;
 pub(crate) use denial::policy_independent;
 pub(crate) use denial::{deny_always, deny_under_policies};
 pub(crate) use explain::{
@@ -24,15 +24,15 @@ pub(crate) use explain::{
     warned_violations,
 };
 pub(crate) use parse::end_with_workflow;
+pub use reevaluate::applied_policies;
 pub(crate) use reevaluate::judge_without_object;
-pub use reevaluate::{
-    applied_policies, evaluate_experiment, judge_again, partition_owned, without_status,
-};
+pub(crate) use reevaluate::{evaluate_experiment, judge_again, partition_owned, without_status};
 pub(crate) use render::{EXEMPT_IN_CLUSTER, merge_violations};
 pub use request_class::{RequestClass, classify_request};
 pub(crate) use stops::{Reading, is_chaos, is_in_scope};
 pub use suggest::{Change, Suggestion, apply};
-pub use verdict::{Assessment, Decision, ImpactSummary, Verdict};
+pub(crate) use verdict::Assessment;
+pub use verdict::{Decision, ImpactSummary, Verdict};
 
 use std::borrow::Cow;
 

@@ -15,7 +15,7 @@ use crate::model::inventory::Inventory;
 /// Judges the creation of an object that may already exist. The existing copy is not counted as a
 /// concurrent experiment.
 #[must_use]
-pub fn judge_again(
+pub(crate) fn judge_again(
     inventory: &Inventory,
     policies: &PolicySet,
     request: &Request,
@@ -54,7 +54,7 @@ pub fn applied_policies(
 /// Evaluates an experiment that has no chaos object. Returns the violations and the names of the
 /// policies that applied.
 #[must_use]
-pub fn evaluate_experiment(
+pub(crate) fn evaluate_experiment(
     experiment: &Experiment,
     request: &Request,
     inventory: &Inventory,
@@ -93,7 +93,7 @@ pub(crate) fn judge_without_object(
 /// Returns the object without its status, as its author applied it. The status that the chaos tool
 /// has written since would be treated as forged.
 #[must_use]
-pub fn without_status(object: Object) -> Object {
+pub(crate) fn without_status(object: Object) -> Object {
     let mut value = object.value().clone();
     let status = value.as_object_mut().and_then(|it| it.remove("status"));
     if status.is_none() {
@@ -107,7 +107,10 @@ pub fn without_status(object: Object) -> Object {
 /// Splits objects into those whose controlling owner is also in the list, such as the runs of a
 /// schedule, and the rest. The owner is judged instead of its children.
 #[must_use]
-pub fn partition_owned<T>(objects: Vec<T>, object_of: impl Fn(&T) -> &Object) -> (Vec<T>, Vec<T>) {
+pub(crate) fn partition_owned<T>(
+    objects: Vec<T>,
+    object_of: impl Fn(&T) -> &Object,
+) -> (Vec<T>, Vec<T>) {
     let name = |object: &Object| {
         let it = object.reference();
         [&it.namespace, &it.kind, &it.name].map(Clone::clone)

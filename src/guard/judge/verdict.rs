@@ -24,7 +24,7 @@ pub enum Decision {
 impl Decision {
     /// Returns the name used in reports.
     #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Allow => "Allow",
             Self::Warn => "Warn",
@@ -39,7 +39,7 @@ pub struct ImpactSummary {
     /// Description of the impact.
     pub sentence: String,
     /// Comma-separated pod names of one worst-case draw. Empty if there are none.
-    pub witness: String,
+    pub(crate) witness: String,
 }
 
 impl fmt::Display for ImpactSummary {
@@ -62,7 +62,7 @@ impl From<&str> for ImpactSummary {
 #[derive(Debug, Clone, PartialEq)]
 pub struct Assessment {
     /// The faults that the chaos object would inject.
-    pub experiment: Experiment,
+    pub(crate) experiment: Experiment,
     /// The worst case of the experiment.
     pub blast: BlastRadius,
 }
@@ -98,7 +98,7 @@ impl Verdict {
 
     /// Returns the verdict that results from these violations.
     #[must_use]
-    pub fn of(request: &Request, violations: Vec<Violation>) -> Self {
+    pub(crate) fn of(request: &Request, violations: Vec<Violation>) -> Self {
         Self {
             decision: decide(&violations),
             subject: request.target.clone(),
@@ -112,7 +112,7 @@ impl Verdict {
     }
 
     /// Replaces the violations and recomputes the decision.
-    pub fn set_violations(&mut self, violations: Vec<Violation>) {
+    pub(crate) fn set_violations(&mut self, violations: Vec<Violation>) {
         self.decision = decide(&violations);
         self.violations = violations;
     }

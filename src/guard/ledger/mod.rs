@@ -8,8 +8,8 @@ mod settle;
 pub(crate) use removal::{REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, reserve_removal};
 pub(crate) use reservation::ADMITTED_USER;
 pub use reservation::{
-    Ledger, Reservation, State, build_reservation, ledgers_for_groups, ledgers_for_verdict,
-    pod_health, with_reservations,
+    Ledger, Reservation, State, build_reservation, ledgers_for_verdict, pod_health,
 };
+pub(crate) use reservation::{ledgers_for_groups, with_reservations};
 pub(crate) use settle::RELEASE_TIMEOUT;
 pub use settle::{TENTATIVE_TIMEOUT, settle};

@@ -88,7 +88,7 @@ pub fn ledgers_for_verdict(
 /// PodDisruptionBudgets they share with others, since hitting them leaves less of the budget for
 /// the others. Resources that no policy protects have no ledger.
 #[must_use]
-pub fn ledgers_for_groups(
+pub(crate) fn ledgers_for_groups(
     hit: &BTreeSet<GroupId>,
     inventory: &Inventory,
     policies: &PolicySet,
@@ -235,7 +235,7 @@ impl Ledger {
 
     /// Returns the reservations that count against `new`: all except those it supersedes and those
     /// the inventory already counts as live.
-    pub fn others<'l>(
+    pub(crate) fn others<'l>(
         &'l self,
         new: &'l Reservation,
         inventory: &'l Inventory,
@@ -284,7 +284,7 @@ impl Reservation {
 
     /// Whether both reservations are for the same object, as recorded in two ledgers.
     #[must_use]
-    pub fn is_same(&self, other: &Self) -> bool {
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
         self.uid == other.uid && self.object == other.object
     }
 
@@ -319,7 +319,7 @@ impl fmt::Display for Reservation {
 /// Returns a copy of the inventory in which the reserved experiments count as live, and the reserved pods
 /// and claims as gone.
 #[must_use]
-pub fn with_reservations<'r>(
+pub(crate) fn with_reservations<'r>(
     inventory: &Inventory,
     reservations: impl IntoIterator<Item = &'r Reservation>,
 ) -> Inventory {

@@ -15,27 +15,27 @@ use crate::model::inventory::{GroupId, Inventory};
 
 /// A closed window or blackout that blocks chaos on a database or workload.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ClosedWindow {
+pub(crate) struct ClosedWindow {
     /// Name of the policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// The part of the policy that blocks chaos: a named blackout, or the allowed hours.
-    pub window: String,
+    pub(crate) window: String,
     /// Human-readable explanation that names the policy and the window.
-    pub why: String,
+    pub(crate) why: String,
     /// True if chaos is blocked now, false if it will be blocked soon.
-    pub now: bool,
+    pub(crate) now: bool,
     /// True if running experiments are stopped.
-    pub halts: bool,
+    pub(crate) halts: bool,
     reason: Reason,
 }
 
 /// The object and user that would start chaos, as exemptions match them.
 #[derive(Debug, Clone, Copy)]
-pub struct Requester<'a> {
+pub(crate) struct Requester<'a> {
     /// The chaos object.
-    pub object: &'a ObjectRef,
+    pub(crate) object: &'a ObjectRef,
     /// The user that creates the object.
-    pub user: &'a User,
+    pub(crate) user: &'a User,
 }
 
 impl Requester<'_> {
@@ -59,7 +59,7 @@ impl Requester<'_> {
 /// Considers the `Deny` policies that protect it, except for windows that an exemption lifts.
 /// Windows that stop running experiments come first, then those that are already closed.
 #[must_use]
-pub fn closed_windows(
+pub(crate) fn closed_windows(
     policies: &PolicySet,
     requester: Requester<'_>,
     inventory: &Inventory,

@@ -32,9 +32,9 @@ use crate::chaos::{Accounts, ControllerTrust, Recognition};
 #[error("{object}: {problem}")]
 pub struct PolicyError {
     /// The invalid policy or exemption.
-    pub object: ObjectRef,
+    pub(crate) object: ObjectRef,
     /// The invalid field, its value and the accepted values.
-    pub problem: Unreadable,
+    pub(crate) problem: Unreadable,
 }
 
 /// A compiled BlastRadiusPolicy.
@@ -49,7 +49,7 @@ pub struct Policy {
     /// Action to take when live chaos violates the policy.
     on_breach: BreachAction,
     /// Selects the workloads and databases that the policy protects.
-    pub protects: ProtectedSelector,
+    pub(crate) protects: ProtectedSelector,
     /// The limits from the spec.
     pub(super) limits: Limits,
     /// The built-in limits that the policy sets.
@@ -277,13 +277,13 @@ impl PolicySet {
 
     /// Returns true if the set is stale and may be missing policies.
     #[must_use]
-    pub fn is_outdated(&self) -> bool {
+    pub(crate) fn is_outdated(&self) -> bool {
         self.outdated
     }
 
     /// Returns the configured accounts.
     #[must_use]
-    pub fn accounts(&self) -> &Accounts {
+    pub(crate) fn accounts(&self) -> &Accounts {
         &self.accounts
     }
 
@@ -291,7 +291,7 @@ impl PolicySet {
     /// belongs to. Only that controller is trusted to say which workflow an object is part of: any
     /// user can claim it, as can user-created pods that run as another tool's ServiceAccount.
     #[must_use]
-    pub fn is_by_tool(&self, request: &Request) -> bool {
+    pub(crate) fn is_by_tool(&self, request: &Request) -> bool {
         let group = &request.target.group;
         self.trust().is_controller(&request.user, group)
     }
@@ -299,7 +299,7 @@ impl PolicySet {
     /// Returns an order-independent hash of all policies and exemptions. It changes when any of
     /// them changes, and is not stable across versions of firebreak.
     #[must_use]
-    pub fn edition(&self) -> u64 {
+    pub(crate) fn edition(&self) -> u64 {
         self.edition
     }
 

@@ -43,7 +43,7 @@ const OUTLASTS: &str =
 #[derive(Debug, Clone, PartialEq)]
 pub struct Exemption {
     /// Name of the exemption.
-    pub name: String,
+    pub(crate) name: String,
     spec: ExemptionSpec,
     only: ExemptionScope,
     pub(crate) created: Option<Timestamp>,
@@ -92,14 +92,14 @@ impl Exemption {
 
     /// Returns true if the exemption has started and has not expired.
     #[must_use]
-    pub fn is_active(&self, now: Timestamp) -> bool {
+    pub(crate) fn is_active(&self, now: Timestamp) -> bool {
         self.spec.from.0 <= now && now < self.spec.until.0
     }
 
     /// Returns true if the exemption lifts this violation. An exemption for a schedule or workflow
     /// also covers the runs and steps that it creates, which have other names and kinds.
     #[must_use]
-    pub fn lifts(
+    pub(crate) fn lifts(
         &self,
         violation: &Violation,
         case: &PolicyCase<'_>,

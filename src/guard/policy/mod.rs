@@ -43,14 +43,14 @@ mod closed_windows;
 #[cfg(test)]
 mod fixture;
 
-pub use crate::api::crds::{crds, tidied};
 pub use crate::api::reason::Reason;
-pub use closed_windows::{ClosedWindow, Requester, closed_windows};
+pub(crate) use closed_windows::{ClosedWindow, Requester, closed_windows};
 pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_windows};
-pub use compile::{Policy, PolicyError, PolicySet};
+pub use compile::PolicySet;
+pub(crate) use compile::{Policy, PolicyError};
 pub(crate) use drains::drain_command;
 pub(crate) use drains::{STUCK_EVICTION, is_stuck};
-pub use exemption::Exemption;
+pub(crate) use exemption::Exemption;
 pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
 pub(crate) use freshness::BackupProblem;
 pub(crate) use limits::caveats;
@@ -58,9 +58,8 @@ pub(crate) use lint::{BUILT_IN_POLICIES, lint};
 pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
 pub(crate) use overrides::command as override_command;
 pub(crate) use profile::{profile_errors, profile_state};
-pub use protects::ProtectedSelector;
 pub(crate) use protects::WORKLOAD_KINDS;
-pub use read::read;
+pub(crate) use read::read;
 pub(crate) use read::{compile_spec, schema_errors};
 pub(crate) use spelling::{did_you_mean, nearest};
 pub(crate) use teams::consent_remedy;
@@ -68,7 +67,8 @@ pub(crate) use undeclared::{evaluate_evidence, evaluate_suspicion};
 pub(crate) use unlisted::has_unlisted_targets;
 pub(crate) use updates::UPDATES_LIMIT;
 pub(crate) use violation::COMPILATION;
-pub use violation::{EVERY_LIMIT, Enforcement, Violation};
+pub(crate) use violation::EVERY_LIMIT;
+pub use violation::{Enforcement, Violation};
 pub(crate) use windows::WindowTime;
 
 use jiff::Timestamp;
@@ -122,7 +122,10 @@ pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
 /// Returns the names of the policies that apply to a case: they protect something it can reach, and
 /// none of their match conditions is false.
 #[must_use]
-pub fn applicable_policies<'p>(policies: &'p PolicySet, case: &PolicyCase<'_>) -> Vec<&'p str> {
+pub(crate) fn applicable_policies<'p>(
+    policies: &'p PolicySet,
+    case: &PolicyCase<'_>,
+) -> Vec<&'p str> {
     let facts = RuleInputs::of(case);
     let common = SharedContext::of(case, policies);
     let applies = |policy: &&Policy| {
@@ -136,7 +139,7 @@ pub fn applicable_policies<'p>(policies: &'p PolicySet, case: &PolicyCase<'_>) -
 
 /// Returns the name of the first applicable policy whose `accounts` limit does not list `user`.
 #[must_use]
-pub fn policy_excluding_user<'p>(
+pub(crate) fn policy_excluding_user<'p>(
     policies: &'p PolicySet,
     case: &PolicyCase<'_>,
     user: &User,

@@ -15,7 +15,7 @@ use crate::model::inventory::{
 
 /// The compiled `spec.protects` of a policy.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct ProtectedSelector {
+pub(crate) struct ProtectedSelector {
     namespaces: LabelSelector,
     pods: LabelSelector,
     databases: Option<Vec<String>>,
@@ -112,7 +112,7 @@ impl ProtectedSelector {
     /// Returns true if the policy protects this database or workload. `others` are its pods that
     /// are not members.
     #[must_use]
-    pub fn covers(&self, group: &Group, others: &[PodId], inventory: &Inventory) -> bool {
+    pub(crate) fn covers(&self, group: &Group, others: &[PodId], inventory: &Inventory) -> bool {
         let namespace = inventory.namespace(&group.namespace);
         self.covers_in(group, namespace, others, inventory)
     }

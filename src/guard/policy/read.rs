@@ -16,7 +16,7 @@ const TOP_LEVEL_FIELDS: [&str; 5] = ["apiVersion", "kind", "metadata", "spec", "
 /// # Errors
 ///
 /// Returns the first invalid field, its value and the accepted values.
-pub fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
+pub(crate) fn read<T: DeserializeOwned>(object: &Object) -> Result<T, Unreadable> {
     compile_spec(object, |_, spec| Ok(spec)).map_err(|errors| {
         let first = errors.into_iter().next();
         first.unwrap_or_else(|| object.spec().unreadable("a valid spec"))

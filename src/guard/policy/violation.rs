@@ -7,7 +7,7 @@ use crate::model::inventory::GroupId;
 
 /// Value of [`Violation::limit`] for a request whose effect is unbounded, so that it exceeds every
 /// limit.
-pub const EVERY_LIMIT: &str = "every limit";
+pub(crate) const EVERY_LIMIT: &str = "every limit";
 
 /// Value of [`Violation::limit`] for a policy or exemption that does not compile.
 pub(crate) const COMPILATION: &str = "compilation";
@@ -39,7 +39,7 @@ pub struct Violation {
     /// Machine-readable reason. A rule may override it; see [`Violation::reason_name`].
     pub reason: Reason,
     /// The custom reason that the policy sets for a rule.
-    pub custom_reason: Option<String>,
+    pub(crate) custom_reason: Option<String>,
     /// Name of the policy. Empty if the denial does not depend on a policy.
     pub policy: String,
     /// Name of the limit as written in the policy, such as `maxSharePercent`. For a rule, `rule`
@@ -48,7 +48,7 @@ pub struct Violation {
     /// The measured value.
     pub measured: String,
     /// The permitted value.
-    pub permitted: String,
+    pub(crate) permitted: String,
     /// The field of the chaos object to change. Empty if no change would help.
     pub field: String,
     /// Human-readable description of the measured value, the limit and the affected object.
@@ -107,7 +107,7 @@ impl Violation {
     /// Returns the policy and the violated limit or rule. The fingerprints of SARIF and GitLab
     /// findings are derived from this string, so it must stay stable.
     #[must_use]
-    pub fn source(&self) -> String {
+    pub(crate) fn source(&self) -> String {
         let Self { policy, limit, .. } = self;
         if limit == EVERY_LIMIT || self.reason.is_from_cel() {
             format!("policy {policy}, {limit}")

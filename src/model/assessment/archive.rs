@@ -11,15 +11,19 @@ use crate::model::inventory::{BackupFacts, LogArchive, LogUse, RestorePoint, Uns
 /// The state of point-in-time recovery.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Archive {
+    /// It archives no log.
     Off,
     /// The log is not archived, for this reason.
     Failing(String),
     /// The log has no backup to be replayed on, for this reason.
     WithoutBase(String),
+    /// Its state is unknown, for this reason.
     Unknown(String),
     /// It works. Without `until`, the archiver reports no time.
     Open {
+        /// The earliest restorable time.
         from: Option<Timestamp>,
+        /// The latest restorable time.
         until: Option<Timestamp>,
     },
     /// The latest restorable time is too long ago.
@@ -111,6 +115,7 @@ fn archive<'a>(
 
 impl Assessment<'_> {
     /// Returns the times that it can be restored to, however long ago they are.
+    #[must_use]
     pub fn archive(self) -> Archive {
         archive(self.facts(), |point| self.flaw(point))
     }

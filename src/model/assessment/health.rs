@@ -263,6 +263,7 @@ impl<'a> Assessment<'a> {
     }
 
     /// Describes the backup, restore or other operation in progress. One may be while they cannot be listed.
+    #[must_use]
     pub fn operation(self) -> Option<&'a str> {
         let backup = self.running_backup().map(|backup| backup.description.as_str());
         let other = self.database.operation.as_deref();

@@ -65,6 +65,7 @@ pub struct Assessment<'a> {
 
 impl<'a> Assessment<'a> {
     /// Returns `None` for a workload that is no database.
+    #[must_use]
     pub fn of(inventory: &'a Inventory, group: &'a Group, now: Timestamp) -> Option<Self> {
         Some(Self { group, inventory, database: group.database.as_deref()?, now })
     }

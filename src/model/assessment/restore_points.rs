@@ -24,6 +24,7 @@ pub struct Backup<'a> {
 pub enum NoBackup<'a> {
     /// None has completed.
     Missing,
+    /// The newest one does not count, and no other does.
     Unusable(Flaw<'a>),
     /// There may be one. The phrase says why that is unknown.
     Unknown(String),
@@ -245,6 +246,9 @@ impl<'a> Assessment<'a> {
     }
 
     /// Returns the newest backup that counts.
+    ///
+    /// # Errors
+    /// Says why none counts.
     pub fn latest(self) -> Result<Backup<'a>, NoBackup<'a>> {
         latest(self.facts(), self.now, |point| self.flaw(point))
     }

@@ -17,14 +17,15 @@ pub struct Group {
     /// Kind of the resource: `PerconaXtraDBCluster`, `StatefulSet`, `Pod` for a bare pod, ...
     pub kind: SharedStr,
     /// API group of that kind, empty for the core group.
-    pub api_group: SharedStr,
+    #[allow(clippy::struct_field_names, reason = "an API group is another kind of group")]
+    pub(crate) api_group: SharedStr,
     /// Namespace.
     pub namespace: SharedStr,
     /// Name.
     pub name: SharedStr,
     /// Part of the resource, such as a replica set, if the resource comprises several databases
     /// that fail independently. Otherwise empty.
-    pub unit: SharedStr,
+    pub(crate) unit: SharedStr,
     /// Desired number of members.
     pub size: u32,
     /// Member pods, sorted by name. Finished pods are excluded.
@@ -69,7 +70,7 @@ pub struct Database {
     /// Time of the last successful restore of its backups, if known: in place, or into a new
     /// database, in which case this is that database's creation time. A successful backup is not a
     /// tested restore.
-    pub restored: Option<Timestamp>,
+    pub(crate) restored: Option<Timestamp>,
     pub(crate) backup_facts: BackupFacts,
     /// The operation in progress, other than a backup.
     pub(crate) operation: Option<String>,
@@ -77,9 +78,9 @@ pub struct Database {
     pub(crate) is_repairing: bool,
     /// Namespace and name of the CronJob that takes its backups, if any. It can be triggered on
     /// demand.
-    pub backed_up_by: Option<(String, String)>,
+    pub(crate) backed_up_by: Option<(String, String)>,
     /// Further facts, if a DatabaseProfile recognized it.
-    pub profile: Option<Box<ProfileFacts>>,
+    pub(crate) profile: Option<Box<ProfileFacts>>,
 }
 
 impl Database {
@@ -296,7 +297,7 @@ impl Quorum {
 impl Inventory {
     /// Returns all units of the resource that this database is a unit of, or only the database
     /// itself if it is not a unit.
-    pub fn units(&self, id: super::GroupId) -> impl Iterator<Item = super::GroupId> {
+    pub(crate) fn units(&self, id: super::GroupId) -> impl Iterator<Item = super::GroupId> {
         let group = self.group(id);
         let index = id.position();
         let same_resource =

@@ -24,7 +24,7 @@ pub(crate) use backups::foreign::TRUSTED_NAMESPACES;
 pub(crate) use backups::restore_point::{
     BackupSource, EncryptionKey, Lack, LogUse, RestorePoint, has_finalizer, missing_snapshot_class,
 };
-pub use backups::restore_test::DatabaseIdentity;
+pub(crate) use backups::restore_test::DatabaseIdentity;
 pub(crate) use backups::restore_test::{
     Drills, FailedDrill, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, SCRATCH_PREFIX,
     SCRATCH_UID_LEN, UNCHECKED_ANNOTATION, is_scratch_name,
@@ -32,23 +32,24 @@ pub(crate) use backups::restore_test::{
 pub(crate) use backups::store::BackupStore;
 pub(crate) use backups::volumes::{CopyKind, CopyRole, DataVolumes};
 pub use cache::cluster::ClusterCache;
-pub use cache::intern::{Labels, SharedStr};
+pub(crate) use cache::intern::{Labels, SharedStr};
 pub(crate) use cache::kinds::{Kind, KindRow, UnlistableEffect};
 pub(crate) use cache::section::Revision;
 pub use cache::trim::trim_for_recording;
-pub use cache::trimmed_objects::{TrimmedObjectRef, TrimmedObjects};
+pub(crate) use cache::trimmed_objects::{TrimmedObjectRef, TrimmedObjects};
 pub(crate) use cache::updater::Updater;
-pub use cache::watched::{WatchedKind, watched_group_kinds, watched_kinds};
+pub use cache::watched::{watched_group_kinds, watched_kinds};
 pub(crate) use cache::world::World;
-pub use chaos::active::{ActiveExperiment, PastExperiment, PausedRun};
+pub use chaos::active::ActiveExperiment;
+pub(crate) use chaos::active::PastExperiment;
 pub(crate) use chaos::audited::is_audited;
 pub(crate) use chaos::live::is_finished;
 pub use chaos::live::{LiveChaos, find_live, may_inject};
-pub use chaos::object_version::ObjectVersion;
+pub(crate) use chaos::object_version::ObjectVersion;
 pub(crate) use chaos::records::injection_times;
 pub use chaos::select::{Candidates, SelectionTime};
 pub(crate) use chaos::stops::{ActiveStop, STOPPED_BY_STOP, StopTarget};
-pub use chaos::traffic::{Traffic, TrafficDirection};
+pub(crate) use chaos::traffic::{Traffic, TrafficDirection};
 pub(crate) use data::database::{DELETION_NOTICE, DatabaseData, UNDELETED_FROM};
 pub(crate) use data::departed::Departed;
 pub(crate) use data::dependencies::one_of;
@@ -57,10 +58,11 @@ pub(crate) use data::layout::DataLayout;
 pub(crate) use data::owner_kinds::{owner_kinds, usual_plural};
 pub(crate) use data::storage::CEPH_MONITORS;
 pub(crate) use data::volume::{ClaimState, DataVolume};
+pub use database::families;
 pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
 pub(crate) use database::{EngineFacts, Sources, basename, by_image, chart_engine, default_ports};
 pub(crate) use database::{Family, parse_major_minor};
-pub use database::{FamilyKind, ROLE_LABEL, engines, families};
+pub(crate) use database::{FamilyKind, ROLE_LABEL, engines};
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, Quorum, Writer};
 pub(crate) use manifests::declared::Declared;
@@ -70,20 +72,19 @@ pub(crate) use manifests::helm::{RELEASE_CONTENTS, RELEASE_KINDS, flux_release_n
 pub(crate) use manifests::helm_values::{HelmValues, ValuesLayer};
 pub(crate) use manifests::planned_backups::PlannedBackups;
 pub(crate) use manifests::planned_backups::{BackupLink, PlannedBackup};
-pub use objects::budget::DisruptionBudget;
+pub(crate) use objects::budget::DisruptionBudget;
 pub(crate) use objects::budget::PdbSpec;
-pub use objects::empty::EmptyWorkload;
-pub use objects::namespace::Namespace;
-pub use objects::node::Node;
-pub use objects::pod::{Owner, Pod, PodFacts, is_dropped_annotation};
+pub(crate) use objects::empty::EmptyWorkload;
+pub(crate) use objects::namespace::Namespace;
+pub(crate) use objects::node::Node;
+pub(crate) use objects::pod::{Owner, Pod, PodFacts};
 pub(crate) use objects::references::{Need, Purpose};
 pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
 pub(crate) use objects::spread::SpreadRule;
-pub use objects::template::{ContainerPort, SharedPodSpec};
-pub use objects::toleration::Toleration;
+pub(crate) use objects::template::ContainerPort;
 pub(crate) use objects::volumes::{FIRST_POLICY, Keeping, VOLUME_CREATED, Volume};
-pub use profile::ProfileFacts;
+pub(crate) use profile::ProfileFacts;
 pub(crate) use profile::{PROFILE, Profile, is_profile, profile_resources, shipped_profiles};
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -209,13 +210,13 @@ impl Inventory {
 
     /// Whether a chaos object with this kind, namespace and name exists, live or not.
     #[must_use]
-    pub fn has_chaos_object(&self, object: &ObjectRef) -> bool {
+    pub(crate) fn has_chaos_object(&self, object: &ObjectRef) -> bool {
         self.inactive.contains(object) || self.is_live(object)
     }
 
     /// Whether a chaos object with this kind, namespace and name is live.
     #[must_use]
-    pub fn is_live(&self, object: &ObjectRef) -> bool {
+    pub(crate) fn is_live(&self, object: &ObjectRef) -> bool {
         let mut active = self.active().iter();
         active.any(|it| it.experiment.object == *object)
     }
@@ -223,7 +224,7 @@ impl Inventory {
     /// Whether the cache lags behind an admitted chaos object: it has an object of that name, but a
     /// different one, or the version before the update.
     #[must_use]
-    pub fn is_behind(&self, admitted: &Object) -> bool {
+    pub(crate) fn is_behind(&self, admitted: &Object) -> bool {
         let cached = self.versions.get(admitted.reference());
         cached.is_some_and(|cached| cached.is_before(admitted))
     }
@@ -279,7 +280,7 @@ impl Inventory {
 
     /// Returns the IDs of the nodes that a pod may run on: all nodes for an assumed pod.
     #[must_use]
-    pub fn nodes_of(&self, id: PodId) -> Range<u32> {
+    pub(crate) fn nodes_of(&self, id: PodId) -> Range<u32> {
         let pod = self.pod(id);
         match pod.node {
             Some(node) => node.0..node.0.saturating_add(1),
@@ -292,7 +293,7 @@ impl Inventory {
 
     /// Looks up a namespace that exists or has pods.
     #[must_use]
-    pub fn namespace(&self, name: &str) -> Option<&Namespace> {
+    pub(crate) fn namespace(&self, name: &str) -> Option<&Namespace> {
         self.resources.namespaces.get(name).map(Arc::as_ref)
     }
 
@@ -324,7 +325,7 @@ impl Inventory {
     }
 
     /// Returns the databases and workloads of a namespace.
-    pub fn groups_in(&self, namespace: &str) -> impl Iterator<Item = (GroupId, &Group)> {
+    pub(crate) fn groups_in(&self, namespace: &str) -> impl Iterator<Item = (GroupId, &Group)> {
         let section = self.section_in(namespace);
         let groups = &section.contents.groups;
         let start = groups.partition_point(|group| group.namespace.as_str() < namespace);
@@ -334,7 +335,7 @@ impl Inventory {
 
     /// Returns the NetworkPolicies of a namespace, sorted by name.
     #[must_use]
-    pub fn network_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
+    pub(crate) fn network_policies_in(&self, namespace: &str) -> &[NetworkPolicy] {
         let found = self.contents_in(namespace).network_policies.get(namespace);
         found.map_or(&[], Vec::as_slice)
     }

@@ -30,12 +30,12 @@ const READINESS: [(&str, &str, &str, u16); 2] = [
 ];
 
 /// Name of the Secret with the probes' credentials, the same as in the experiment library.
-pub const PROBE_SECRET: &str = "firebreak-probe";
+pub(crate) const PROBE_SECRET: &str = "firebreak-probe";
 
 impl Scenario {
     /// Whether the scenario allows no data loss.
     #[must_use]
-    pub fn forbids_data_loss(&self) -> bool {
+    pub(crate) fn forbids_data_loss(&self) -> bool {
         let text = self.text("expected_data_loss").unwrap_or_default();
         let text = text.trim().to_lowercase();
         text == "0" || NO_DATA_LOSS.iter().any(|it| text.starts_with(it))
@@ -152,7 +152,7 @@ impl Scenario {
     /// Returns the items of a field: the elements of a list, or the comma-separated parts of a
     /// string.
     #[must_use]
-    pub fn list_items(&self, name: &str) -> Vec<&str> {
+    pub(crate) fn list_items(&self, name: &str) -> Vec<&str> {
         let parts: Vec<&str> = match self.said.get(name) {
             Some(Value::Array(items)) => items.iter().filter_map(Value::as_str).collect(),
             Some(other) => other.as_str().unwrap_or_default().split(',').collect(),

@@ -16,12 +16,12 @@ use serde_json::Value;
 use super::sanctioned::CompiledExperiment;
 use crate::base::object::Object;
 use crate::chaos::ReferencedObjects;
-pub use experiment::PROBE_SECRET;
+pub(crate) use experiment::PROBE_SECRET;
 use fields::{AUTOMATED_FIELDS, FieldType, REQUIRED_FIELDS};
 use text::{level, parse_loose_duration, without_remark};
 
 /// Annotation of an experiment that names the scenario it exercises.
-pub const SCENARIO: &str = "firebreak.dev/scenario";
+pub(crate) const SCENARIO: &str = "firebreak.dev/scenario";
 
 /// Maps fields of the generated experiment to the scenario fields they come from. Errors in any
 /// other field are attributed to `chaos_type`.
@@ -47,24 +47,24 @@ pub struct ScenarioFinding {
     /// Severity of the problem.
     pub level: FindingLevel,
     /// Path of the field, such as `[3].poll_interval`.
-    pub field: String,
+    pub(crate) field: String,
     /// Description of the problem and of the accepted values.
-    pub message: String,
+    pub(crate) message: String,
 }
 
 /// One disaster-recovery scenario.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Scenario {
     /// Name as written in the list.
-    pub name: String,
+    pub(crate) name: String,
     /// The name in lower case, with words joined by `_`.
-    pub slug: String,
+    pub(crate) slug: String,
     /// Whether the scenario is automated.
-    pub enabled: bool,
+    pub(crate) enabled: bool,
     /// Path of the scenario in the document, such as `[3]`.
-    pub field: String,
+    pub(crate) field: String,
     /// All fields of the scenario.
-    pub said: BTreeMap<String, Value>,
+    pub(crate) said: BTreeMap<String, Value>,
 }
 
 /// A parsed scenario list and its findings.
@@ -113,7 +113,7 @@ fn items(document: &Value) -> Option<(String, &Vec<Value>)> {
 
 /// Converts a name to lower case and joins its words with `_`. Other punctuation is dropped.
 #[must_use]
-pub fn slug(name: &str) -> String {
+pub(crate) fn slug(name: &str) -> String {
     let mut slug = String::new();
     for letter in name.chars().flat_map(char::to_lowercase) {
         if letter.is_alphanumeric() {
@@ -297,7 +297,7 @@ impl ScenarioList {
 
     /// Returns the first error of a scenario.
     #[must_use]
-    pub fn first_error(&self, scenario: &Scenario) -> Option<&ScenarioFinding> {
+    pub(crate) fn first_error(&self, scenario: &Scenario) -> Option<&ScenarioFinding> {
         let own = format!("{}.", scenario.field);
         let mut errors = self.findings.iter().filter(|it| it.level == FindingLevel::Error);
         errors.find(|it| it.field.starts_with(&own))
@@ -340,7 +340,7 @@ impl Scenario {
 
     /// Returns likelihood times impact, for sorting. Higher means riskier.
     #[must_use]
-    pub fn risk(&self) -> u32 {
+    pub(crate) fn risk(&self) -> u32 {
         let rank = |name: &str, levels: &[&str]| {
             let level = level(self.text(name).unwrap_or_default());
             let at = levels.iter().position(|it| *it == level);
@@ -352,7 +352,7 @@ impl Scenario {
 
     /// Returns the reason the scenario is not automated.
     #[must_use]
-    pub fn manual_reason(&self) -> &str {
+    pub(crate) fn manual_reason(&self) -> &str {
         self.text("test_description").unwrap_or_default()
     }
 }

@@ -24,11 +24,11 @@ pub const RUN_LABEL: &str = "firebreak.dev/run";
 /// Annotation with the run's namespace, set on objects created for it in other namespaces.
 pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 /// Label with the run's UID.
-pub const RUN_UID_LABEL: &str = crate::chaos::run_job::RUN_UID_LABEL;
+pub(crate) const RUN_UID_LABEL: &str = crate::chaos::run_job::RUN_UID_LABEL;
 /// Annotation with the run's fence.
 pub const FENCE_ANNOTATION: &str = crate::guard::policy::runs::FENCE_ANNOTATION;
 /// Label set on every object that firebreak creates.
-pub const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
+pub(crate) const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
 /// A pod that is selected to be hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -94,7 +94,7 @@ fn pinner_for(object: &Object) -> Result<&'static Pinner, PinError> {
 }
 
 /// Returns the API group and kind of everything that can be pinned.
-pub fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
+pub(crate) fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     PINNERS.iter().flat_map(|pinner| pinner.kinds.iter().map(|kind| (pinner.group, *kind)))
 }
 

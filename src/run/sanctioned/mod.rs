@@ -31,11 +31,11 @@ use approval::approved;
 /// Kind of a sanctioned experiment.
 pub const KIND: &str = "SanctionedExperiment";
 /// Kind of its runs.
-pub const RUN_KIND: &str = "ExperimentRun";
+pub(crate) const RUN_KIND: &str = "ExperimentRun";
 
 /// Annotation that approves one version of an experiment. Its value is the approved
 /// `metadata.generation`.
-pub const APPROVED_ANNOTATION: &str = "firebreak.dev/approved";
+pub(crate) const APPROVED_ANNOTATION: &str = "firebreak.dev/approved";
 
 /// Maximum name length. The names of runs, and of the objects they create, are derived from it and
 /// are longer.
@@ -109,7 +109,7 @@ impl CompiledExperiment {
     /// Returns the approval that covers all runs; `None` if runs are approved individually or need
     /// no approval.
     #[must_use]
-    pub fn approved_by(&self) -> Option<String> {
+    pub(crate) fn approved_by(&self) -> Option<String> {
         let once = self.spec.approval == ApprovalPolicy::Once && self.approved;
         once.then(|| format!("{APPROVED_ANNOTATION}: {}", self.timetable.generation))
     }
@@ -117,7 +117,7 @@ impl CompiledExperiment {
     /// Returns the object as which a run of this name is judged: its chaos object, or the run
     /// itself for a native fault.
     #[must_use]
-    pub fn judged_object(&self, namespace: &str, name: &str) -> ObjectRef {
+    pub(crate) fn judged_object(&self, namespace: &str, name: &str) -> ObjectRef {
         let run = ObjectRef {
             group: GROUP.to_owned(),
             version: "v1alpha1".to_owned(),

@@ -17,7 +17,7 @@ use crate::api::experiment::sanctioned::{SanctionedExperimentStatus, SkipStatus}
 use blocker::Blocker;
 
 pub(crate) use blocker::STOPPED_AFTER_FAILURES;
-pub use timetable::Timetable;
+pub(crate) use timetable::Timetable;
 
 /// Number of upcoming ticks listed in the status.
 const MAX_NEXT_TICKS: usize = 5;
@@ -27,36 +27,36 @@ const REPLACE_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Cluster state that affects whether a tick starts a run.
 #[derive(Debug, Clone, PartialEq, Default)]
-pub struct TickContext {
+pub(crate) struct TickContext {
     /// Message of an EmergencyStop that prevents all runs.
-    pub stopped: Option<String>,
+    pub(crate) stopped: Option<String>,
     /// Description of a policy window that is closed, or that closes before a run would end.
-    pub closed: Option<String>,
+    pub(crate) closed: Option<String>,
     /// Names of the experiment's existing runs.
-    pub there: Vec<String>,
+    pub(crate) there: Vec<String>,
     /// Names of those runs that are not yet closed.
-    pub open: Vec<String>,
+    pub(crate) open: Vec<String>,
     /// Due time of the latest run of any experiment on the same database: its tick, or its creation
     /// time if it was started manually.
-    pub last_on_subject: Option<Timestamp>,
+    pub(crate) last_on_subject: Option<Timestamp>,
     /// Whether the current spec requires approval and has not received it.
-    pub unapproved: bool,
+    pub(crate) unapproved: bool,
 }
 
 /// Decision about the due ticks of an experiment.
 #[derive(Debug, Clone, PartialEq)]
-pub struct TickDecision {
+pub(crate) struct TickDecision {
     /// Status to store after the action has been executed.
-    pub status: SanctionedExperimentStatus,
+    pub(crate) status: SanctionedExperimentStatus,
     /// Action to execute.
-    pub wanted: TickAction,
+    pub(crate) wanted: TickAction,
     /// Time of the next reconcile; `None` to wait until the experiment changes.
-    pub wake: Option<Timestamp>,
+    pub(crate) wake: Option<Timestamp>,
 }
 
 /// Action that a tick requires.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum TickAction {
+pub(crate) enum TickAction {
     /// Do nothing.
     Nothing,
     /// Create a run for this tick. If this experiment already has a run of that name, it is the
@@ -74,7 +74,7 @@ pub enum TickAction {
 impl Timetable {
     /// Decides what to do about the ticks that are due at `now`.
     #[must_use]
-    pub fn decide(
+    pub(crate) fn decide(
         &self,
         status: &SanctionedExperimentStatus,
         context: &TickContext,

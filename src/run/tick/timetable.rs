@@ -17,33 +17,33 @@ const MAX_MISSED_TICKS: u64 = 1_000;
 #[derive(Debug, Clone, PartialEq)]
 pub struct Timetable {
     /// Name of the experiment, from which the names of its runs are derived.
-    pub name: String,
+    pub(crate) name: String,
     /// UID of the experiment, which seeds the jitter.
-    pub uid: String,
+    pub(crate) uid: String,
     /// Creation time of the experiment. Earlier ticks are ignored.
     pub created: Timestamp,
     /// Generation of the experiment's spec.
-    pub generation: i64,
+    pub(crate) generation: i64,
     /// Parsed schedules.
-    pub schedules: Vec<Schedule>,
+    pub(crate) schedules: Vec<Schedule>,
     /// Maximum delay between a tick and the start of its run, including jitter.
-    pub starting_deadline: Duration,
+    pub(crate) starting_deadline: Duration,
     /// Maximum random delay of a run.
-    pub jitter: Duration,
+    pub(crate) jitter: Duration,
     /// Minimum time between two runs on one database.
-    pub minimum_interval: Duration,
+    pub(crate) minimum_interval: Duration,
     /// Behaviour when another run is still open.
-    pub concurrency: ConcurrencyPolicy,
+    pub(crate) concurrency: ConcurrencyPolicy,
     /// Whether ticks are prevented from starting runs.
-    pub suspended: bool,
+    pub(crate) suspended: bool,
     /// Number of consecutive failures after which ticks start no more runs; 0 means no limit.
-    pub stop_after_failures: u32,
+    pub(crate) stop_after_failures: u32,
 }
 
 impl Timetable {
     /// Returns the name of the run for a tick.
     #[must_use]
-    pub fn run_name(&self, tick: Timestamp) -> String {
+    pub(crate) fn run_name(&self, tick: Timestamp) -> String {
         format!("{}-{}", self.name, tick.as_second().div_euclid(60))
     }
 

@@ -78,7 +78,11 @@ fn adapter_for(object: &Object) -> Option<&'static ToolAdapter> {
 /// Returns the state of a run's chaos object. To find out whether it was started again, count its
 /// [`jobs`].
 #[must_use]
-pub fn object_state(object: &Object, run_uid: &str, fence: Option<&str>) -> ChaosObjectState {
+pub(crate) fn object_state(
+    object: &Object,
+    run_uid: &str,
+    fence: Option<&str>,
+) -> ChaosObjectState {
     let own = object.label(RUN_UID_LABEL) == Some(run_uid);
     ChaosObjectState {
         uid: object.uid().unwrap_or_default().to_owned(),
@@ -94,20 +98,20 @@ pub fn object_state(object: &Object, run_uid: &str, fence: Option<&str>) -> Chao
 /// Returns the label selector of the Jobs that the tool creates, one each time it starts the fault;
 /// `None` if it creates no Jobs.
 #[must_use]
-pub fn jobs(object: &Object) -> Option<String> {
+pub(crate) fn jobs(object: &Object) -> Option<String> {
     adapter_for(object).and_then(|adapter| (adapter.jobs)(object))
 }
 
 /// Returns the merge patch that asks the tool to end the fault; `None` if only deletion ends it.
 #[must_use]
-pub fn stop(object: &Object) -> Option<Value> {
+pub(crate) fn stop(object: &Object) -> Option<Value> {
     adapter_for(object).and_then(|adapter| (adapter.stop)(object))
 }
 
 /// Returns the merge patch that removes the object's finalizers when its tool does not. For use
 /// when the fault has died with its victims.
 #[must_use]
-pub fn force(object: &Object) -> Option<Value> {
+pub(crate) fn force(object: &Object) -> Option<Value> {
     adapter_for(object).and_then(|adapter| (adapter.force)(object))
 }
 

@@ -42,9 +42,9 @@ pub struct LeaseConfig {
     /// Time after the last renewal before another replica may take over, in whole seconds.
     pub lease: Duration,
     /// Renew deadline: the leader steps down after this long without a renewal. Less than `lease`.
-    pub renewal: Duration,
+    pub(crate) renewal: Duration,
     /// Interval between attempts to acquire or renew the Lease.
-    pub retry: Duration,
+    pub(crate) retry: Duration,
 }
 
 impl Default for LeaseConfig {
@@ -270,7 +270,7 @@ async fn wait_for_shutdown(mut phase: watch::Receiver<ListenerPhase>) {
 
 /// Returns a holder identity that is unique to this process.
 #[must_use]
-pub fn identity(host: &str, clock: &Clock) -> Arc<str> {
+pub(crate) fn identity(host: &str, clock: &Clock) -> Arc<str> {
     let pid = std::process::id();
     let nanos = clock().as_nanosecond();
     format!("{host}-{pid:x}-{nanos:x}").into()

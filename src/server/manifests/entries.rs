@@ -22,14 +22,14 @@ pub struct WebhookEntry {
     /// Whether the webhook fails closed (`failurePolicy: Fail`).
     pub closed: bool,
     /// Timeout in seconds.
-    pub seconds: u32,
+    pub(crate) seconds: u32,
     /// Match conditions.
     pub conditions: &'static [MatchCondition],
     /// Label keys of which an object must carry one. Used as object selectors if match conditions
     /// are unsupported.
-    pub labels: &'static [&'static str],
+    pub(crate) labels: &'static [&'static str],
     /// Whether the system namespaces and firebreak's own namespace are excluded.
-    pub spares: bool,
+    pub(crate) spares: bool,
 }
 
 /// Defaults for an entry: fails open and has no match conditions.

@@ -5,7 +5,7 @@
 //! `backups` is derived from the database kinds that support backup defaults, and `rbac` from the
 //! watched kinds.
 
-pub mod conditions;
+pub(crate) mod conditions;
 pub mod entries;
 pub mod webhooks;
 mod identities;
@@ -21,11 +21,11 @@ use serde_json::{Value, json};
 use crate::base::gitops::SYNC_WAVE;
 
 /// Name of most of firebreak's objects in a cluster.
-pub const NAME: &str = "firebreak";
+pub(crate) const NAME: &str = "firebreak";
 /// Name of the webhook configuration of the guard on pods.
 pub(crate) const PODS_GUARD_NAME: &str = "firebreak-deletions";
 /// Namespace that firebreak runs in.
-pub const NAMESPACE: &str = crate::admit::DEFAULT_NAMESPACE;
+pub(crate) const NAMESPACE: &str = crate::admit::DEFAULT_NAMESPACE;
 
 /// Returns the labels common to all of firebreak's objects.
 fn labels() -> Value {

@@ -27,7 +27,7 @@ pub const AGGREGATE_LABEL: &str = "firebreak.dev/aggregate-to-firebreak";
 
 const RBAC_API_VERSION: &str = "rbac.authorization.k8s.io/v1";
 /// Names of the backup storage Secrets that firebreak may read.
-pub const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
+pub(crate) const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
 
 pub(super) const CONFIGURATION_NAMES: [&str; 3] =
     [NAME, super::PODS_GUARD_NAME, super::data_guard::NAME];

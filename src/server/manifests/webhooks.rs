@@ -13,7 +13,7 @@ use crate::chaos::NEGATIVE_VALUES;
 use crate::cluster::k8s::resources::{ANY, AdmissionClass, Resource, Scope, resources};
 
 /// Suffix of all webhook names, which must be fully qualified.
-pub const DOMAIN: &str = "firebreak.dev";
+pub(crate) const DOMAIN: &str = "firebreak.dev";
 
 /// Whether the API server supports `matchConditions`: always from 1.30, and from 1.28 unless they
 /// are disabled. Without them every request reaches the webhook, which makes the same decision.
@@ -63,7 +63,7 @@ pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
 
 /// Builds the rules of an entry, one per group, version and scope.
 #[must_use]
-pub fn rules(entry: &WebhookEntry) -> Value {
+pub(crate) fn rules(entry: &WebhookEntry) -> Value {
     let mut rules = BTreeMap::<(&str, Scope), Vec<&str>>::new();
     for Resource { group, plural, scope, .. } in covered_resources(entry.guards) {
         rules.entry((group, scope)).or_default().push(plural);

@@ -266,7 +266,7 @@ impl Prober {
     }
 
     /// Stops the probes of all runs and deletes the rows that they wrote.
-    pub fn stop_all(&self) {
+    pub(crate) fn stop_all(&self) {
         let runs = std::mem::take(&mut *self.runs());
         let runners = runs.into_values().flat_map(|run| run.runners);
         runners.for_each(ProbeRunner::stop);
@@ -315,7 +315,7 @@ impl Prober {
     /// Like `traffic`, but the request and failure counts cover only the time since the previous
     /// call.
     #[must_use]
-    pub fn take_traffic_delta(&self, uid: &str) -> ProbeTraffic {
+    pub(crate) fn take_traffic_delta(&self, uid: &str) -> ProbeTraffic {
         let total = self.traffic(uid);
         let mut runs = self.runs();
         let Some(run) = runs.get_mut(uid) else {

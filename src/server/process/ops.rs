@@ -15,19 +15,19 @@ use crate::cluster::telemetry::metrics::{ExpositionFormat, Family, Metrics, metr
 use crate::server::connections::ListenerPhase;
 
 /// Readiness check. Returns the reason why the server is not ready, or `None`.
-pub type ReadinessCheck = Box<dyn Fn() -> Option<String> + Send + Sync>;
+pub(crate) type ReadinessCheck = Box<dyn Fn() -> Option<String> + Send + Sync>;
 
 /// Callback that updates metrics at scrape time.
-pub type ScrapeHook = Box<dyn Fn(&Metrics) + Send + Sync>;
+pub(crate) type ScrapeHook = Box<dyn Fn(&Metrics) + Send + Sync>;
 
 /// State of the health and metrics endpoints.
-pub struct OpsState {
+pub(crate) struct OpsState {
     /// Readiness checks.
-    pub missing: Vec<ReadinessCheck>,
+    pub(crate) missing: Vec<ReadinessCheck>,
     /// Shutdown phase of the webhook listener.
-    pub phase: watch::Receiver<ListenerPhase>,
+    pub(crate) phase: watch::Receiver<ListenerPhase>,
     /// Callbacks that run on each scrape.
-    pub measured: Vec<ScrapeHook>,
+    pub(crate) measured: Vec<ScrapeHook>,
 }
 
 /// Builds the router. `/healthz` succeeds while the process responds, and `/readyz` only while it
@@ -35,7 +35,7 @@ pub struct OpsState {
 /// on the `Accept` header.
 ///
 /// Liveness never depends on external systems, because a restart would not help.
-pub fn router(ops: Arc<OpsState>) -> Router {
+pub(crate) fn router(ops: Arc<OpsState>) -> Router {
     Router::new()
         .route("/healthz", get(async || "ok\n"))
         .route("/readyz", get(readyz_handler))

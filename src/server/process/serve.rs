@@ -47,21 +47,21 @@ use crate::server::webhook::stops::StopCheck;
 use crate::server::webhook::{handlers, middleware};
 
 /// Dependencies of the server.
-pub struct ServerDeps {
+pub(crate) struct ServerDeps {
     /// Source of the cached cluster state and policies.
-    pub outlook: Arc<dyn ViewSource>,
+    pub(crate) outlook: Arc<dyn ViewSource>,
     /// Readiness check of the watch cache.
-    pub unready: ReadinessCheck,
+    pub(crate) unready: ReadinessCheck,
     /// Ledger store, shared by the webhook and the leader.
-    pub store: Arc<dyn crate::cluster::k8s::ledger_store::LedgerStore>,
+    pub(crate) store: Arc<dyn crate::cluster::k8s::ledger_store::LedgerStore>,
     /// Kubernetes API client.
-    pub client: Client,
+    pub(crate) client: Client,
     /// Source of the current time.
-    pub now: Clock,
+    pub(crate) now: Clock,
     /// Background tasks.
-    pub tasks: Vec<Task>,
+    pub(crate) tasks: Vec<Task>,
     /// Callbacks that run on each metrics scrape.
-    pub measured: Vec<ScrapeHook>,
+    pub(crate) measured: Vec<ScrapeHook>,
 }
 
 impl ServerDeps {
@@ -70,7 +70,7 @@ impl ServerDeps {
     /// # Errors
     ///
     /// Fails if the address of the API server cannot be determined.
-    pub async fn from_config(config: &Config, now: Clock) -> anyhow::Result<Self> {
+    pub(crate) async fn from_config(config: &Config, now: Clock) -> anyhow::Result<Self> {
         let client = connect(config).await?;
         let settings = WatchSettings {
             staleness: config.staleness,
@@ -118,7 +118,7 @@ pub(crate) async fn connect(config: &Config) -> anyhow::Result<Client> {
 }
 
 /// A server whose ports are bound.
-pub struct Server {
+pub(crate) struct Server {
     webhook: Listener,
     ops: Listener,
     serving_cert: Arc<ServingCert>,
@@ -141,7 +141,7 @@ impl Server {
     /// # Errors
     ///
     /// Fails if a port is already in use.
-    pub fn bind(config: &Config, mut deps: ServerDeps) -> anyhow::Result<Self> {
+    pub(crate) fn bind(config: &Config, mut deps: ServerDeps) -> anyhow::Result<Self> {
         let (exemption_usage, usage_task) = ExemptionUsage::new(deps.client.clone());
         deps.tasks.push(Box::pin(usage_task));
         let collector = config.traces.as_deref();
@@ -249,7 +249,7 @@ impl Server {
     /// # Errors
     ///
     /// Fails if the address of a socket cannot be read.
-    pub fn addresses(&self) -> anyhow::Result<[std::net::SocketAddr; 2]> {
+    pub(crate) fn addresses(&self) -> anyhow::Result<[std::net::SocketAddr; 2]> {
         Ok([self.webhook.address()?, self.ops.address()?])
     }
 
@@ -259,7 +259,7 @@ impl Server {
     /// # Errors
     ///
     /// Fails if a socket fails, a background task exits, or a second signal arrives.
-    pub async fn run(self, signals: mpsc::Receiver<&'static str>) -> anyhow::Result<()> {
+    pub(crate) async fn run(self, signals: mpsc::Receiver<&'static str>) -> anyhow::Result<()> {
         let [webhook, ops] = self.addresses()?;
         let (server_tasks, background) = self.start();
         tracing::info!(%webhook, %ops, "listening for webhook and ops requests");

@@ -9,7 +9,7 @@ use tokio::sync::mpsc;
 /// # Errors
 ///
 /// Fails if a signal handler cannot be installed.
-pub fn shutdown_signals() -> anyhow::Result<mpsc::Receiver<&'static str>> {
+pub(crate) fn shutdown_signals() -> anyhow::Result<mpsc::Receiver<&'static str>> {
     let (sender, receiver) = mpsc::channel(2);
     let kinds = [("SIGTERM", SignalKind::terminate()), ("SIGINT", SignalKind::interrupt())];
     for (name, kind) in kinds {

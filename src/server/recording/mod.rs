@@ -14,8 +14,9 @@ mod subset;
 mod ring;
 mod writer;
 
-pub use pseudonyms::salt;
-pub use recorded_review::{RecordedReview, ReplayInputs};
+pub(crate) use pseudonyms::salt;
+pub use recorded_review::RecordedReview;
+pub(crate) use recorded_review::ReplayInputs;
 
 use std::sync::Arc;
 
@@ -79,7 +80,7 @@ impl Recorder {
     }
 
     /// Creates a recorder if recording is enabled, and adds its future to `tasks`.
-    pub fn start(recording: Option<RecordingConfig>, tasks: &mut Vec<Task>) -> Option<Self> {
+    pub(crate) fn start(recording: Option<RecordingConfig>, tasks: &mut Vec<Task>) -> Option<Self> {
         let (recorder, work) = Self::new(recording?);
         tasks.push(Box::pin(work));
         Some(recorder)

@@ -19,7 +19,7 @@ pub(super) struct RecordingPseudonymizer(Pseudonymizer);
 
 /// Returns an unpredictable salt, derived from random keys of the operating system.
 #[must_use]
-pub fn salt() -> String {
+pub(crate) fn salt() -> String {
     let state = RandomState::new();
     let halves = (0..2).map(|half| format!("{:016x}", state.hash_one(half)));
     halves.collect()

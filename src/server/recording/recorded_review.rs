@@ -38,12 +38,12 @@ pub(super) const RECOGNITIONS: [(&str, Recognition); 4] = [
 #[serde(rename_all = "camelCase")]
 pub struct RecordedReview {
     /// Version of the file format.
-    pub version: String,
+    pub(crate) version: String,
     /// Version of firebreak that handled the request.
-    pub firebreak: String,
+    pub(crate) firebreak: String,
     /// Revision of the wording of the response.
     #[serde(default)]
-    pub wording: u32,
+    pub(crate) wording: u32,
     /// Time of the verdict.
     pub now: Timestamp,
     /// UID of the review, as in the log.
@@ -55,23 +55,23 @@ pub struct RecordedReview {
     pub review: Value,
     /// Reason why the cluster state was unavailable, if it was.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub unavailable: Option<String>,
+    pub(crate) unavailable: Option<String>,
     /// Whether the policy cache was stale, so that other policies may have existed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub outdated: bool,
+    pub(crate) outdated: bool,
     /// ServiceAccounts that were configured in addition to the built-in ones.
-    pub accounts: RecordedAccounts,
+    pub(crate) accounts: RecordedAccounts,
     /// Result of recognizing the sender by authorization. If absent, controllers were recognized by
     /// name.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub recognition: Option<String>,
+    pub(crate) recognition: Option<String>,
     /// Reservations of other experiments that counted as live.
-    pub promised: BlastLedgerSpec,
+    pub(crate) promised: BlastLedgerSpec,
     /// The kinds that could not be listed.
-    pub unlisted: Vec<UnlistedKind>,
+    pub(crate) unlisted: Vec<UnlistedKind>,
     /// API group and kind of each completely listed kind. An object of these kinds that is absent
     /// here did not exist.
-    pub listed: Vec<(String, String)>,
+    pub(crate) listed: Vec<(String, String)>,
     /// Whether `world` is the entire cached cluster state, and not only the subset that the verdict
     /// depends on.
     pub whole: bool,
@@ -81,34 +81,34 @@ pub struct RecordedReview {
 
 /// ServiceAccounts that were added by settings.
 #[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-pub struct RecordedAccounts {
+pub(crate) struct RecordedAccounts {
     /// ServiceAccounts of chaos tools.
-    pub tools: Vec<String>,
+    pub(crate) tools: Vec<String>,
     /// ServiceAccounts of database operators.
-    pub operators: Vec<String>,
+    pub(crate) operators: Vec<String>,
 }
 
 /// A kind that could not be listed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct UnlistedKind {
+pub(crate) struct UnlistedKind {
     /// API group.
-    pub group: String,
+    pub(crate) group: String,
     /// Kind.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Reason why it could not be listed.
-    pub why: String,
+    pub(crate) why: String,
 }
 
 /// Inputs of a verdict, restored from a recording.
-pub struct ReplayInputs {
+pub(crate) struct ReplayInputs {
     /// The request.
-    pub request: Request,
+    pub(crate) request: Request,
     /// The cluster and the policies.
-    pub view: View,
+    pub(crate) view: View,
     /// Reservations of other experiments.
-    pub others: Vec<Reservation>,
+    pub(crate) others: Vec<Reservation>,
     /// Time of the verdict.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
 }
 
 impl RecordedReview {
@@ -122,7 +122,7 @@ impl RecordedReview {
 
     /// Creates a recording of a review, without any cluster state.
     #[must_use]
-    pub fn new(uid: &str, now: Timestamp, review: Value) -> Self {
+    pub(crate) fn new(uid: &str, now: Timestamp, review: Value) -> Self {
         Self {
             version: VERSION.to_owned(),
             firebreak: env!("CARGO_PKG_VERSION").to_owned(),
@@ -161,7 +161,7 @@ impl RecordedReview {
     ///
     /// # Errors
     /// Fails if serialization fails.
-    pub fn write(&self) -> serde_json::Result<String> {
+    pub(crate) fn write(&self) -> serde_json::Result<String> {
         let Value::Object(fields) = serde_json::to_value(self)? else {
             return Ok(String::new());
         };
@@ -188,7 +188,7 @@ impl RecordedReview {
     ///
     /// # Errors
     /// Fails if the review, an object or the reservations are invalid.
-    pub fn replay_inputs(&self) -> Result<ReplayInputs, String> {
+    pub(crate) fn replay_inputs(&self) -> Result<ReplayInputs, String> {
         let (_, request) = review::read(self.review.to_string().as_bytes())
             .map_err(|problem| format!("review: {problem}"))?;
         let mut cluster = ClusterCache::default();
@@ -228,7 +228,7 @@ impl RecordedReview {
     ///
     /// # Errors
     /// Fails if serialization fails.
-    pub fn response(&self, verdict: &Verdict) -> serde_json::Result<Value> {
+    pub(crate) fn response(&self, verdict: &Verdict) -> serde_json::Result<Value> {
         let response = review::verdict_response(self.uid.clone(), verdict);
         let mut response = serde_json::to_value(response)?;
         Ok(response["response"].take())
@@ -238,7 +238,7 @@ impl RecordedReview {
 impl ReplayInputs {
     /// Judges the request again. If `policies` is set, it replaces the recorded policies.
     #[must_use]
-    pub fn verdict(&self, policies: Option<&PolicySet>) -> Verdict {
+    pub(crate) fn verdict(&self, policies: Option<&PolicySet>) -> Verdict {
         let mut view = self.view.clone();
         if let Some(policies) = policies {
             let accounts = view.policies.accounts().clone();

@@ -89,7 +89,7 @@ impl Denials {
     }
 
     /// Returns the queue of this replica, and adds the task that drains it to `tasks`.
-    pub fn start(client: Client, tasks: &mut Vec<Task>) -> Self {
+    pub(crate) fn start(client: Client, tasks: &mut Vec<Task>) -> Self {
         let instance = std::env::var("HOSTNAME").unwrap_or_else(|_| "firebreak".to_owned());
         let (denials, task) = Self::new(client, &instance);
         tasks.push(Box::pin(task));

@@ -69,9 +69,9 @@ pub struct Middleware {
 #[derive(Debug, Default)]
 pub struct RejectionCounts {
     /// The client certificate has no allowed name.
-    pub name: AtomicU64,
+    pub(crate) name: AtomicU64,
     /// Too many requests were in flight.
-    pub busy: AtomicU64,
+    pub(crate) busy: AtomicU64,
     /// The request timed out.
     pub late: AtomicU64,
     /// The handler panicked.

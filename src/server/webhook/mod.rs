@@ -5,7 +5,7 @@
 mod deadline;
 pub mod reservations;
 mod removals;
-pub mod run;
+pub(crate) mod run;
 pub mod exemption_usage;
 pub(crate) mod denial_history;
 pub(crate) mod deletions;

@@ -68,7 +68,7 @@ pub struct JudgedRequest<'a> {
 }
 
 /// Returns the violations of a fault against an inventory.
-pub type ViolationsFn<'a> = dyn Fn(&Inventory) -> Vec<Violation> + Sync + 'a;
+pub(crate) type ViolationsFn<'a> = dyn Fn(&Inventory) -> Vec<Violation> + Sync + 'a;
 
 /// A reservation to write, with the name and the subject of each ledger that it goes into.
 struct PendingReservation {
@@ -98,7 +98,7 @@ impl Ledgers {
     ///
     /// The caller must still be waiting when this returns: a late response is ignored, and a
     /// webhook that fails open would admit the request without a reservation.
-    pub async fn admit_within(
+    pub(crate) async fn admit_within(
         &self,
         judged: JudgedRequest<'_>,
         limit: Duration,

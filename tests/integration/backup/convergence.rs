@@ -67,7 +67,7 @@ impl Simulation {
                     self.defaults = Defaults::compile([&object(defaults)]).unwrap();
                 }
                 Step::CreateSecret => {
-                    self.lookup.world.objects.push(lookup().world.objects.remove(0))
+                    self.lookup.world.objects.push(lookup().world.objects.remove(0));
                 }
                 Step::Write => {
                     let mut sent = manifest(self.kind);

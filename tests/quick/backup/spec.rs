@@ -118,7 +118,7 @@ fn check(path: &Path, shipped: &[Object]) -> (usize, Vec<String>, String) {
             let inner = &text[block.range.clone()];
             match block.info.as_str() {
                 "yaml world" => {
-                    fixture.lookup.world.objects.extend(World::from_yaml(inner).objects)
+                    fixture.lookup.world.objects.extend(World::from_yaml(inner).objects);
                 }
                 "yaml defaults" => fixture.defaults = World::from_yaml(inner).to_objects(),
                 "yaml defaults unreached" => {

@@ -58,7 +58,7 @@ pub(super) const NOT_EVALUATED: &str = "limits that depend on its pods (primary,
 
 /// Arguments of `check`.
 #[derive(Debug, Clone, Args)]
-pub struct CheckArgs {
+pub(crate) struct CheckArgs {
     /// Files or directories to check, or `-` for standard input. Accepts YAML, JSON, Lists,
     /// kustomizations and Helm charts. Defaults to the paths of the project file
     paths: Vec<String>,
@@ -126,7 +126,7 @@ impl CheckArgs {
     ///
     /// # Errors
     /// Fails if the world or a policy cannot be read, or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let project = self.project.load()?;
         let mut run = self.in_project(project)?;
         let base =

@@ -86,7 +86,7 @@ impl QuerySource for ManifestSource {
 ///
 /// # Errors
 /// Fails if an embedded file cannot be parsed.
-pub fn mutating_webhook() -> anyhow::Result<MutatingWebhook> {
+pub(crate) fn mutating_webhook() -> anyhow::Result<MutatingWebhook> {
     let mut cluster = ClusterCache::default();
     for object in backup_default_objects()? {
         cluster.put(object);
@@ -102,7 +102,11 @@ pub fn mutating_webhook() -> anyhow::Result<MutatingWebhook> {
 ///
 /// # Errors
 /// Fails if the webhook does not respond or returns no patch.
-pub async fn show_database(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Result<()> {
+pub(crate) async fn show_database(
+    out: &mut dyn Write,
+    client: &Client,
+    url: &str,
+) -> anyhow::Result<()> {
     let mut all = databases()?.subjects.into_iter();
     let example = all.find(|it| it.source.file == EXAMPLE_FILE).context(EXAMPLE_FILE)?;
     let source = example.source;

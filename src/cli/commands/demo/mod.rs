@@ -1,6 +1,6 @@
 //! `firebreak demo`: starts the webhook on loopback, and sends it a short story or every example.
 
-pub mod backup;
+pub(crate) mod backup;
 pub mod client;
 mod console;
 mod estate;
@@ -36,7 +36,7 @@ use client::Client;
 
 /// Arguments of `demo`.
 #[derive(Debug, Clone, Args)]
-pub struct DemoArgs {
+pub(crate) struct DemoArgs {
     /// Send every bundled example, and print each verdict
     #[arg(long)]
     all: bool,
@@ -69,7 +69,7 @@ impl DemoArgs {
     ///
     /// # Errors
     /// Fails if the webhook cannot be started or reached.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         if self.ui {
             return crate::cli::commands::ui::serve(
                 async || console::source(),

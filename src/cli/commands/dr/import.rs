@@ -26,7 +26,7 @@ const WORKLOAD_KINDS: [&str; 3] = ["Deployment", "StatefulSet", "DaemonSet"];
 
 /// Arguments of `dr import`.
 #[derive(Debug, Clone, Args)]
-pub struct DrImportArgs {
+pub(crate) struct DrImportArgs {
     /// JSON file with the scenario list
     file: PathBuf,
     /// Namespace of the generated experiments
@@ -137,7 +137,7 @@ impl DrImportArgs {
     ///
     /// # Errors
     /// Fails if the list or the cluster cannot be read, or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let mut targets = Targets::parse(&self.database, &self.target)?;
         let list = read_scenarios(&self.file)?;
         let mut overrides = targets.overrides.keys();

@@ -1,8 +1,8 @@
 //! `firebreak dr`: validates and imports lists of disaster recovery scenarios, and reports which
 //! scenarios are exercised.
 
-pub mod preview;
-pub mod import;
+pub(crate) mod preview;
+pub(crate) mod import;
 mod coverage;
 
 use std::collections::BTreeSet;
@@ -21,11 +21,11 @@ use crate::run::disaster::{FindingLevel, ScenarioFinding};
 use coverage::CoverageArgs;
 use import::DrImportArgs;
 
-pub use crate::cli::inputs::scenarios::{read_document, read_scenarios};
+pub(crate) use crate::cli::inputs::scenarios::read_document;
 
 /// Arguments of `dr`.
 #[derive(Debug, Clone, Args)]
-pub struct DrArgs {
+pub(crate) struct DrArgs {
     #[command(subcommand)]
     command: Command,
 }
@@ -67,7 +67,7 @@ impl DrArgs {
     ///
     /// # Errors
     /// Fails if a file cannot be read or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         match &self.command {
             Command::Validate { file, tests } => {
                 write_sanitized(out, |out| validate(out, file, tests.as_deref()))

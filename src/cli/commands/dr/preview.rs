@@ -18,7 +18,7 @@ const MAX_REASONS: usize = 4;
 ///
 /// # Errors
 /// Returns a message if the experiment has nothing to target.
-pub fn denial_reasons(
+pub(crate) fn denial_reasons(
     sanctioned: &CompiledExperiment,
     cluster_policies: &ClusterPolicies,
     now: Timestamp,

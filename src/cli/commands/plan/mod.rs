@@ -1,8 +1,8 @@
 //! `firebreak plan`: shows what an experiment would hit, without evaluating policies.
 
 mod drafted_stores;
-pub mod offers;
-pub mod report;
+pub(crate) mod offers;
+pub(crate) mod report;
 
 use std::fmt::Write as _;
 use std::io::Write;
@@ -30,7 +30,7 @@ use report::{GroupPlan, Plan, PlanReport, PlanSummary};
 
 /// Arguments of `plan`.
 #[derive(Debug, Clone, Args)]
-pub struct PlanArgs {
+pub(crate) struct PlanArgs {
     /// Files, directories, or `-` for standard input. Accepts YAML, JSON, Lists, kustomizations and
     /// Helm charts. Defaults to the paths of the project file, or with --backup to the cluster's databases
     paths: Vec<String>,
@@ -69,7 +69,7 @@ impl PlanArgs {
     ///
     /// # Errors
     /// Fails if the world cannot be read or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let with_policies = self.backup && self.backup_defaults.is_empty();
         let overrides = PolicyOverride::read(&self.profiles)?;
         let options = ReadOptions::new(with_policies).with_profiles(overrides.profiles());

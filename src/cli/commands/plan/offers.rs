@@ -52,7 +52,7 @@ struct OfferSummary {
 
 /// Proposed backup configuration for one database.
 #[derive(Debug, Serialize)]
-pub struct DatabaseOffer {
+pub(crate) struct DatabaseOffer {
     source: SourceLocation,
     object: ReportedObject,
     /// Reason why the database has no backups; `null` if it has backups.
@@ -208,7 +208,7 @@ fn to_yaml(value: &Value) -> String {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write_offers(
+pub(crate) fn write_offers(
     out: &mut dyn Write,
     results: Vec<DatabaseOffer>,
     loaded: LoadedInputs,

@@ -11,102 +11,102 @@ use crate::model::inventory::{Inventory, PodId};
 
 /// Output of `plan --format json`.
 #[derive(Debug, Serialize)]
-pub struct PlanReport {
+pub(crate) struct PlanReport {
     /// Version of the report format.
-    pub version: &'static str,
+    pub(crate) version: &'static str,
     /// One plan per chaos object, sorted by file and line.
-    pub results: Vec<Plan>,
+    pub(crate) results: Vec<Plan>,
     /// Documents in directories that are not Kubernetes objects and were not measured.
-    pub skipped: Vec<SourceLocation>,
+    pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: PlanSummary,
+    pub(crate) summary: PlanSummary,
 }
 
 /// Counts over all inputs of `plan`.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct PlanSummary {
+pub(crate) struct PlanSummary {
     /// Objects read, whether measured or not.
-    pub read: usize,
+    pub(crate) read: usize,
     /// Chaos objects measured.
-    pub measured: usize,
+    pub(crate) measured: usize,
     /// Chaos objects that cannot be read or resolved, and inputs that could not be read.
-    pub failed: usize,
+    pub(crate) failed: usize,
     /// Documents in directories that are not Kubernetes objects.
-    pub skipped: usize,
+    pub(crate) skipped: usize,
     /// Objects that were not measured, by reason and kind.
-    pub not_judged: NotJudged,
+    pub(crate) not_judged: NotJudged,
 }
 
 /// Blast radius of one chaos object.
 #[derive(Debug, Serialize)]
-pub struct Plan {
+pub(crate) struct Plan {
     /// Source location of the object.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Identity of the object.
-    pub object: ReportedObject,
+    pub(crate) object: ReportedObject,
     /// Worst case for each database or workload that it can reach.
-    pub groups: Vec<GroupPlan>,
+    pub(crate) groups: Vec<GroupPlan>,
     /// Every candidate pod, `namespace/name`.
-    pub pods: Vec<String>,
+    pub(crate) pods: Vec<String>,
     /// Every candidate node.
-    pub nodes: Vec<String>,
+    pub(crate) nodes: Vec<String>,
     /// Duration, such as `5m` or `once`; `null` if unbounded.
-    pub duration: Option<String>,
+    pub(crate) duration: Option<String>,
     /// Effect classes.
-    pub effects: Vec<&'static str>,
+    pub(crate) effects: Vec<&'static str>,
     /// Actions.
-    pub actions: Vec<&'static str>,
+    pub(crate) actions: Vec<&'static str>,
     /// The pods of one worst draw.
-    pub witness: Vec<String>,
+    pub(crate) witness: Vec<String>,
     /// One message for each part that cannot be read or resolved.
-    pub unreadable: Vec<String>,
+    pub(crate) unreadable: Vec<String>,
     /// Warnings for the author of the object.
-    pub warnings: Vec<String>,
+    pub(crate) warnings: Vec<String>,
     /// Whether pods were assumed from manifests.
-    pub assumed: bool,
+    pub(crate) assumed: bool,
 }
 
 /// The worst case for one database or workload.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct GroupPlan {
+pub(crate) struct GroupPlan {
     /// Kind.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Namespace.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name.
-    pub name: String,
+    pub(crate) name: String,
     /// Part of the resource, such as a replica set; `null` if the resource is a single database.
-    pub unit: Option<String>,
+    pub(crate) unit: Option<String>,
     /// Database engine; `null` for a workload.
-    pub engine: Option<String>,
+    pub(crate) engine: Option<String>,
     /// Evidence by which it was recognized as a database; `null` for a workload.
-    pub recognised_by: Option<String>,
+    pub(crate) recognised_by: Option<String>,
     /// Completion time of the latest backup; `null` if there is none or it is unknown.
-    pub backup: Option<String>,
+    pub(crate) backup: Option<String>,
     /// Time of the latest restore from its backups; `null` if none is known. For a restore into a
     /// new database, this is the creation time of that database.
-    pub restored: Option<String>,
+    pub(crate) restored: Option<String>,
     /// Desired number of members.
-    pub size: u32,
+    pub(crate) size: u32,
     /// Number of members that are currently healthy.
-    pub healthy: u32,
+    pub(crate) healthy: u32,
     /// Maximum number of members hit at once.
-    pub hits: u32,
+    pub(crate) hits: u32,
     /// Minimum number of healthy members remaining.
-    pub remaining: u32,
+    pub(crate) remaining: u32,
     /// Whether a member that may be the primary can be hit.
-    pub primary_at_risk: bool,
+    pub(crate) primary_at_risk: bool,
     /// Whether quorum is preserved; `null` if the group has no quorum.
-    pub quorum_kept: Option<bool>,
+    pub(crate) quorum_kept: Option<bool>,
 }
 
 impl PlanSummary {
     /// Counts a plan. A plan that hits no known group and has unresolved parts counts as failed.
-    pub fn count(&mut self, plan: &Plan) {
+    pub(crate) fn count(&mut self, plan: &Plan) {
         if plan.groups.is_empty() && !plan.unreadable.is_empty() {
             self.failed += 1;
         } else {
@@ -149,7 +149,7 @@ pub(super) fn plan(
 
 /// Builds the plan for an object that cannot be read.
 #[must_use]
-pub fn unreadable(source: SourceLocation, object: &ObjectRef, problem: &str) -> Plan {
+pub(crate) fn unreadable(source: SourceLocation, object: &ObjectRef, problem: &str) -> Plan {
     Plan {
         source,
         object: ReportedObject::from(object),
@@ -190,7 +190,7 @@ fn group(impact: &crate::guard::blast::Impact, inventory: &Inventory, now: Times
 
 /// `namespace/name` of a pod.
 #[must_use]
-pub fn pod_name(inventory: &Inventory, pod: PodId) -> String {
+pub(crate) fn pod_name(inventory: &Inventory, pod: PodId) -> String {
     let pod = inventory.pod(pod);
     format!("{}/{}", pod.namespace, pod.name)
 }

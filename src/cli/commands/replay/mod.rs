@@ -2,7 +2,7 @@
 //! the policies that were in force, which must give the same responses, or with other policies.
 
 pub mod case;
-pub mod report;
+pub(crate) mod report;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -24,7 +24,7 @@ const EXTENSIONS: &[&str] = &["json"];
 
 /// Arguments of `replay`.
 #[derive(Debug, Clone, Args)]
-pub struct ReplayArgs {
+pub(crate) struct ReplayArgs {
     /// Files written by `serve --record`, or directories that contain them
     #[arg(required = true)]
     paths: Vec<String>,
@@ -45,7 +45,7 @@ impl ReplayArgs {
     ///
     /// # Errors
     /// Fails if there are no reviews, the policies cannot be read, or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let files = self.files()?;
         if let Some(uid) = &self.case {
             let recording = find(&files, uid)?;

@@ -15,53 +15,53 @@ use crate::server::recording::RecordedReview;
 /// Output of `replay --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReplayReport {
+pub(crate) struct ReplayReport {
     /// Version of the report format.
-    pub version: &'static str,
+    pub(crate) version: &'static str,
     /// One result per review, in file order.
-    pub results: Vec<ReplayResult>,
+    pub(crate) results: Vec<ReplayResult>,
     /// Files that could not be read.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: ReplaySummary,
+    pub(crate) summary: ReplaySummary,
 }
 
 /// Result of replaying one review.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReplayResult {
+pub(crate) struct ReplayResult {
     /// Path of the recording.
-    pub file: String,
+    pub(crate) file: String,
     /// UID of the review.
-    pub uid: String,
+    pub(crate) uid: String,
     /// Time at which the review was originally judged.
-    pub now: String,
+    pub(crate) now: String,
     /// User who made the request.
-    pub user: String,
+    pub(crate) user: String,
     /// Display name of the object under review.
-    pub object: String,
+    pub(crate) object: String,
     /// Recorded decision: `Allow`, `Warn` or `Deny`.
-    pub decision: String,
+    pub(crate) decision: String,
     /// `Same`, `Different`, or `NotReplayed`.
-    pub outcome: &'static str,
+    pub(crate) outcome: &'static str,
     /// Reason why the review was not replayed; empty if it was.
-    pub beyond: String,
+    pub(crate) beyond: String,
     /// Diff of the responses: `-` marks recorded lines, `+` replayed ones.
-    pub difference: Vec<String>,
+    pub(crate) difference: Vec<String>,
 }
 
 /// Counts over all reviews.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReplaySummary {
+pub(crate) struct ReplaySummary {
     /// Total number of reviews.
-    pub reviews: usize,
+    pub(crate) reviews: usize,
     /// Reviews whose response is unchanged.
-    pub same: usize,
+    pub(crate) same: usize,
     /// Reviews whose response changed.
-    pub different: usize,
+    pub(crate) different: usize,
     /// Reviews that could not be replayed from their recording.
-    pub not_replayed: usize,
+    pub(crate) not_replayed: usize,
 }
 
 impl Default for ReplayReport {
@@ -80,7 +80,7 @@ impl ReplayResult {
     ///
     /// # Errors
     /// Fails if the recording is malformed.
-    pub fn replay(
+    pub(crate) fn replay(
         file: String,
         recording: &RecordedReview,
         policies: Option<&PolicySet>,
@@ -155,7 +155,7 @@ fn lines(response: &Value) -> Vec<String> {
 
 impl ReplayReport {
     /// Adds a result, and counts it.
-    pub fn add(&mut self, result: ReplayResult) {
+    pub(crate) fn add(&mut self, result: ReplayResult) {
         let summary = &mut self.summary;
         summary.reviews += 1;
         match result.outcome {
@@ -170,7 +170,7 @@ impl ReplayReport {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in &self.results {
             let ReplayResult { uid, now, user, object, decision, .. } = result;
             let line = escape_to_one_line(&format!("{now} {uid} {decision:<5} {object} by {user}"));

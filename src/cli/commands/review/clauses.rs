@@ -45,19 +45,19 @@ const COMPANIONS: [(&str, &str); 9] = [
 
 /// One limit, window, rule or other field of a policy.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Clause {
+pub(crate) struct Clause {
     /// Name as used in violations: `maxSharePercent`, `windows.allow`, `rule owner`.
-    pub name: String,
+    pub(crate) name: String,
     /// Path of the field.
-    pub field: String,
+    pub(crate) field: String,
     /// Value of the field.
-    pub value: Value,
+    pub(crate) value: Value,
 }
 
 impl Clause {
     /// Whether the clause can cause a violation.
     #[must_use]
-    pub fn is_restrictive(&self) -> bool {
+    pub(crate) fn is_restrictive(&self) -> bool {
         let json = self.value.to_string();
         let permits = PERMISSIVE.contains(&(self.name.as_str(), json.as_str()));
         let limit = self.field.starts_with("spec.limits.") && !permits;
@@ -67,13 +67,13 @@ impl Clause {
 
     /// Whether a violation of `limit` is a violation of this clause.
     #[must_use]
-    pub fn covers(&self, limit: &str) -> bool {
+    pub(crate) fn covers(&self, limit: &str) -> bool {
         self.name == limit || COMPANIONS.contains(&(self.name.as_str(), limit))
     }
 
     /// Returns the type and name of the clause, as shown in violations.
     #[must_use]
-    pub fn title(&self) -> String {
+    pub(crate) fn title(&self) -> String {
         if self.field.starts_with("spec.limits.") || self.name.starts_with("windows.") {
             limit_title(&self.name)
         } else {
@@ -85,7 +85,7 @@ impl Clause {
 /// Prefixes a name from a violation with `limit`, unless it already includes its type, as the names
 /// of rules do.
 #[must_use]
-pub fn limit_title(limit: &str) -> String {
+pub(crate) fn limit_title(limit: &str) -> String {
     let prefix = if limit.contains(' ') { "" } else { "limit " };
     format!("{prefix}{limit}")
 }
@@ -93,7 +93,7 @@ pub fn limit_title(limit: &str) -> String {
 /// Returns the clauses of a policy in field order. For any other object, returns each field of its
 /// `spec`.
 #[must_use]
-pub fn clauses(object: &Object) -> Vec<Clause> {
+pub(crate) fn clauses(object: &Object) -> Vec<Clause> {
     let mut found = Vec::new();
     let spec = object.value().get("spec").and_then(Value::as_object);
     for (key, value) in spec.into_iter().flatten() {
@@ -145,7 +145,7 @@ fn expressions(field: &str, prefix: &str, items: &[Value]) -> Vec<Clause> {
 /// Returns the policies and Exemptions among `manifests`. Identical objects in two files count
 /// once, since one file may be a symlink to the other.
 #[must_use]
-pub fn select_policies(manifests: &[Manifest]) -> Vec<Manifest> {
+pub(crate) fn select_policies(manifests: &[Manifest]) -> Vec<Manifest> {
     let mut found: Vec<Manifest> = Vec::new();
     for manifest in manifests {
         let object = &manifest.object;
@@ -161,7 +161,7 @@ pub fn select_policies(manifests: &[Manifest]) -> Vec<Manifest> {
 ///
 /// # Errors
 /// Returns every problem with its source location.
-pub fn compile(manifests: &[Manifest]) -> Result<PolicySet, Vec<InputFailure>> {
+pub(crate) fn compile(manifests: &[Manifest]) -> Result<PolicySet, Vec<InputFailure>> {
     PolicySet::compile(manifests.iter().map(|it| &it.object)).map_err(|errors| {
         let failures = errors.into_iter().map(|error| {
             // Of two objects with the same name, the second is rejected.

@@ -18,18 +18,18 @@ use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, Violation, WindowTime};
 
 /// Verdicts of both versions on one object.
-pub struct VerdictPair {
+pub(crate) struct VerdictPair {
     /// Source location of the object.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Verdict of the old version.
-    pub before: Verdict,
+    pub(crate) before: Verdict,
     /// Verdict of the new version.
-    pub after: Verdict,
+    pub(crate) after: Verdict,
 }
 
 /// Change of a verdict between two versions.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum VerdictChange {
+pub(crate) enum VerdictChange {
     /// Newly denied.
     Denied,
     /// No longer denied.
@@ -58,7 +58,7 @@ fn window_times(before: &PolicySet, after: &PolicySet, now: Timestamp) -> Vec<Wi
 
 /// Judges every object with both versions. If their windows differ, it gets its gravest change in a week.
 #[must_use]
-pub fn judge_both(
+pub(crate) fn judge_both(
     objects: &mut ReviewInputs,
     before: &PolicySet,
     after: &PolicySet,
@@ -118,7 +118,7 @@ pub(super) fn without_pods(objects: &ReviewInputs, policies: &PolicySet) -> Vec<
 impl VerdictPair {
     /// Classifies the change of the verdict.
     #[must_use]
-    pub fn change(&self) -> VerdictChange {
+    pub(crate) fn change(&self) -> VerdictChange {
         let denies = |verdict: &Verdict| verdict.decision == Decision::Deny;
         match (denies(&self.before), denies(&self.after)) {
             (false, true) => VerdictChange::Denied,
@@ -130,7 +130,7 @@ impl VerdictPair {
 
     /// Returns the reason why the object was not judged, if neither version judged it.
     #[must_use]
-    pub fn skip_reason(&self) -> Option<&'static str> {
+    pub(crate) fn skip_reason(&self) -> Option<&'static str> {
         self.before.passed.and(self.after.passed)
     }
 }
@@ -153,26 +153,26 @@ fn comparison_key(verdict: &Verdict) -> (Option<&str>, BTreeSet<ViolationKey<'_>
 type ClauseKey = (String, String);
 
 /// Effect of a limit or rule on the objects that were judged.
-pub struct ClauseEffect {
+pub(crate) struct ClauseEffect {
     /// Source location of the limit or rule.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Name of its policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// The limit or rule.
-    pub clause: Clause,
+    pub(crate) clause: Clause,
     /// Number of objects that violate it.
-    pub violated: usize,
+    pub(crate) violated: usize,
     /// Number of objects that it denies.
-    pub denied: usize,
+    pub(crate) denied: usize,
     /// Number of objects that only it denies.
-    pub alone: usize,
+    pub(crate) alone: usize,
     /// Other limits and rules that deny every object that this one denies.
-    pub beside: BTreeSet<ClauseKey>,
+    pub(crate) beside: BTreeSet<ClauseKey>,
 }
 
 /// Computes the effect of each limit and rule of a version.
 #[must_use]
-pub fn effects(version: &PolicyVersion, pairs: &[VerdictPair]) -> Vec<ClauseEffect> {
+pub(crate) fn effects(version: &PolicyVersion, pairs: &[VerdictPair]) -> Vec<ClauseEffect> {
     let policies = version.written.iter().filter(|it| it.object.is(GROUP, POLICY));
     let mut effects: BTreeMap<ClauseKey, ClauseEffect> =
         policies.flat_map(initial_effects).collect();
@@ -255,14 +255,17 @@ impl ClauseEffect {
 
     /// Whether it denies some objects, but none that another clause does not also deny.
     #[must_use]
-    pub fn is_shadowed(&self) -> bool {
+    pub(crate) fn is_shadowed(&self) -> bool {
         self.denied > 0 && self.alone == 0
     }
 }
 
 /// Counts the objects for which an Exemption lifts a violation.
 #[must_use]
-pub fn count_lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v Verdict>) -> usize {
+pub(crate) fn count_lifted<'v>(
+    exemption: &Object,
+    verdicts: impl Iterator<Item = &'v Verdict>,
+) -> usize {
     let name = Some(&exemption.reference().name);
     let lifts = |it: &&Verdict| {
         let mut violations = it.violations.iter();
@@ -272,7 +275,7 @@ pub fn count_lifted<'v>(exemption: &Object, verdicts: impl Iterator<Item = &'v V
 }
 
 /// Returns the Exemptions of a version.
-pub fn exemptions(version: &PolicyVersion) -> impl Iterator<Item = &Manifest> {
+pub(crate) fn exemptions(version: &PolicyVersion) -> impl Iterator<Item = &Manifest> {
     let manifests = version.written.iter();
     manifests.filter(|it| it.object.is(GROUP, EXEMPTION))
 }

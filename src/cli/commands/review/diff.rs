@@ -10,26 +10,26 @@ use super::version::PolicyVersion;
 
 /// A policy or Exemption that was added, removed or changed.
 #[derive(Debug, PartialEq, Serialize)]
-pub struct PolicyChange {
+pub(crate) struct PolicyChange {
     /// `BlastRadiusPolicy` or `Exemption`.
-    pub kind: String,
+    pub(crate) kind: String,
     /// Name of the object.
-    pub name: String,
+    pub(crate) name: String,
     /// `new`, `gone` or `changed`.
-    pub change: &'static str,
+    pub(crate) change: &'static str,
     /// The clauses that differ; all clauses if the object was added or removed.
-    pub clauses: Vec<ClauseChange>,
+    pub(crate) clauses: Vec<ClauseChange>,
 }
 
 /// A limit, rule or other field that was added, removed or changed.
 #[derive(Debug, PartialEq, Serialize)]
-pub struct ClauseChange {
+pub(crate) struct ClauseChange {
     /// Title of the clause, such as `limit maxPods` or `rule owner`.
-    pub clause: String,
+    pub(crate) clause: String,
     /// Old value; `null` if it was not set.
-    pub before: Option<Value>,
+    pub(crate) before: Option<Value>,
     /// New value; `null` if it is not set.
-    pub after: Option<Value>,
+    pub(crate) after: Option<Value>,
 }
 
 /// Kind and name.
@@ -46,7 +46,7 @@ fn clauses_by_object(version: &PolicyVersion) -> BTreeMap<ObjectKey, Vec<Clause>
 
 /// Returns every policy and Exemption that was added, removed or changed, sorted by kind and name.
 #[must_use]
-pub fn diff_policies(before: &PolicyVersion, after: &PolicyVersion) -> Vec<PolicyChange> {
+pub(crate) fn diff_policies(before: &PolicyVersion, after: &PolicyVersion) -> Vec<PolicyChange> {
     let before = clauses_by_object(before);
     let after = clauses_by_object(after);
     let names: BTreeSet<&ObjectKey> = before.keys().chain(after.keys()).collect();

@@ -14,7 +14,7 @@ use crate::cli::report::formats::{EntryStatus, Finding, Findings, ReportEntry, S
 /// Converts a report to findings, located in the new version `after`. `fails` selects the changes
 /// that fail the command.
 #[must_use]
-pub fn from_report(
+pub(crate) fn from_report(
     report: &ReviewReport,
     after: &PolicyVersion,
     fails: impl Fn(ChangeKind) -> bool,

@@ -12,13 +12,13 @@ use crate::cli::inputs::files::decode;
 const SYMLINK_MODE_PREFIX: &str = "120";
 
 /// A file of a revision: its path relative to the working directory, and its content.
-pub type SourceFile = (String, String);
+pub(crate) type SourceFile = (String, String);
 
 /// Resolves a revision of the current repository to a commit.
 ///
 /// # Errors
 /// Fails if the revision, the repository or `git` does not exist.
-pub fn resolve_commit(revision: &str) -> anyhow::Result<String> {
+pub(crate) fn resolve_commit(revision: &str) -> anyhow::Result<String> {
     // git would parse it as an option.
     ensure!(!revision.starts_with('-'), "{revision:?} is not a valid revision");
     let spec = format!("{revision}^{{commit}}");
@@ -38,7 +38,7 @@ pub fn resolve_commit(revision: &str) -> anyhow::Result<String> {
 ///
 /// # Errors
 /// Fails if `git` cannot read one of the files.
-pub fn read_files(
+pub(crate) fn read_files(
     commit: &str,
     roots: &[String],
     filter: impl Fn(&str) -> bool,
@@ -95,7 +95,7 @@ fn ls_tree(prefix: &str, arguments: &[&str]) -> anyhow::Result<Vec<TreeEntry>> {
 ///
 /// # Errors
 /// Fails if `git` fails.
-pub fn path_exists(commit: &str, path: &str) -> anyhow::Result<bool> {
+pub(crate) fn path_exists(commit: &str, path: &str) -> anyhow::Result<bool> {
     let arguments = ["ls-tree", "-z", "--name-only", commit, "--", trim_slash(path)];
     Ok(!run_git(&arguments)?.is_empty())
 }

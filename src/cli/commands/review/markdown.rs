@@ -20,7 +20,7 @@ const MAX_REASONS: usize = 3;
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
+pub(crate) fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let summary = &report.summary;
     let denied = summary.denied;
     let allowed = summary.allowed;

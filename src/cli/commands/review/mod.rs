@@ -3,16 +3,16 @@
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
-pub mod compare;
-pub mod diff;
-pub mod findings;
-pub mod git;
-pub mod objects;
-pub mod markdown;
-pub mod report;
-pub mod text;
-pub mod version;
-pub mod clauses;
+pub(crate) mod compare;
+pub(crate) mod diff;
+pub(crate) mod findings;
+pub(crate) mod git;
+pub(crate) mod objects;
+pub(crate) mod markdown;
+pub(crate) mod report;
+pub(crate) mod text;
+pub(crate) mod version;
+pub(crate) mod clauses;
 pub(crate) mod weakening;
 
 use std::io::Write;
@@ -42,7 +42,7 @@ const NOTHING_COMPARED: &str = "no chaos object was compared, so nothing is know
 
 /// Arguments of `review`.
 #[derive(Debug, Clone, Args)]
-pub struct ReviewArgs {
+pub(crate) struct ReviewArgs {
     /// Old version of the policies: a directory, a file, or a revision of the current git
     /// repository
     #[arg(long, value_name = "VERSION")]
@@ -89,7 +89,7 @@ impl ReviewArgs {
     ///
     /// # Errors
     /// Fails if a version or the cluster cannot be read, or the output cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let from = self.old_version()?;
         let mut before = self.version(&from)?;
         let mut after = self.version(&self.to)?;

@@ -29,7 +29,7 @@ use crate::run::sanctioned::KIND;
 
 /// Arguments that select the chaos objects and the cluster.
 #[derive(Debug, Clone, Args)]
-pub struct ReviewInputArgs {
+pub(crate) struct ReviewInputArgs {
     /// Chaos objects to judge: files, directories, or `-` for standard input. Defaults to the paths
     /// of the project file, and to the chaos objects in the given cluster
     paths: Vec<String>,
@@ -45,19 +45,19 @@ pub struct ReviewInputArgs {
 }
 
 /// The loaded inputs of `review`.
-pub struct ReviewInputs {
+pub(crate) struct ReviewInputs {
     /// Requests to judge, sorted by file and line, or by kind and name.
-    pub subjects: Vec<InputRequest>,
+    pub(crate) subjects: Vec<InputRequest>,
     /// State of the cluster.
-    pub inventory: Inventory,
+    pub(crate) inventory: Inventory,
     /// Time at which to judge.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
     /// Objects that are not judged, by reason and kind.
-    pub not_judged: NotJudged,
+    pub(crate) not_judged: NotJudged,
     /// Documents found in directories that are not Kubernetes objects.
-    pub skipped: Vec<SourceLocation>,
+    pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
 }
 
 /// An object with its source location.
@@ -68,7 +68,7 @@ impl ReviewInputArgs {
     ///
     /// # Errors
     /// Fails if the cluster cannot be read or there is nothing to judge.
-    pub fn read(&self) -> anyhow::Result<ReviewInputs> {
+    pub(crate) fn read(&self) -> anyhow::Result<ReviewInputs> {
         self.load(self.read_paths()?.into_set(), None)
     }
 

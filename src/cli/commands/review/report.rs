@@ -20,54 +20,54 @@ use crate::guard::policy::{Enforcement, Reason, Violation};
 /// Output of `review --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReviewReport {
+pub(crate) struct ReviewReport {
     /// Version of the report format.
-    pub version: &'static str,
+    pub(crate) version: &'static str,
     /// Old version of the policies, as given.
-    pub from: String,
+    pub(crate) from: String,
     /// New version of the policies, as given.
-    pub to: String,
+    pub(crate) to: String,
     /// Objects whose verdict changed: newly denied ones first, then newly allowed ones.
-    pub changes: Vec<ObjectChange>,
+    pub(crate) changes: Vec<ObjectChange>,
     /// Objects whose verdict is unchanged, for formats that list every object. JSON only counts
     /// them.
     #[serde(skip)]
-    pub same: Vec<(SourceLocation, ReportedObject)>,
+    pub(crate) same: Vec<(SourceLocation, ReportedObject)>,
     /// Policies and Exemptions that were added, removed or changed.
-    pub policies: Vec<PolicyChange>,
+    pub(crate) policies: Vec<PolicyChange>,
     /// Limits and rules of the new version that no object violates.
-    pub unused: Vec<UnusedClause>,
+    pub(crate) unused: Vec<UnusedClause>,
     /// Limits and rules of the new version that only deny objects that others also deny.
-    pub shadowed: Vec<ShadowedClause>,
+    pub(crate) shadowed: Vec<ShadowedClause>,
     /// Exemptions of the new version that lift no violation.
-    pub exemptions: Vec<IdleExemption>,
+    pub(crate) exemptions: Vec<IdleExemption>,
     /// Documents in directories that are not Kubernetes objects and were not judged.
-    pub skipped: Vec<SourceLocation>,
+    pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: ReviewSummary,
+    pub(crate) summary: ReviewSummary,
 }
 
 /// An object whose verdict changed.
 #[derive(Debug, Serialize)]
-pub struct ObjectChange {
+pub(crate) struct ObjectChange {
     /// Source location. The file is empty and the line is 0 for an object from a live cluster.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Identity of the object.
-    pub object: ReportedObject,
+    pub(crate) object: ReportedObject,
     /// Kind of change.
-    pub change: ChangeKind,
+    pub(crate) change: ChangeKind,
     /// Verdict of the old version.
-    pub before: VersionVerdict,
+    pub(crate) before: VersionVerdict,
     /// Verdict of the new version.
-    pub after: VersionVerdict,
+    pub(crate) after: VersionVerdict,
 }
 
 /// Kind of change to a verdict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub enum ChangeKind {
+pub(crate) enum ChangeKind {
     /// Newly denied.
     Denied,
     /// No longer denied.
@@ -78,70 +78,70 @@ pub enum ChangeKind {
 
 /// Decision and violations of one version.
 #[derive(Debug, Serialize)]
-pub struct VersionVerdict {
+pub(crate) struct VersionVerdict {
     /// `Allow`, `Warn` or `Deny`.
-    pub decision: &'static str,
+    pub(crate) decision: &'static str,
     /// All violations.
-    pub violations: Vec<ReportedViolation>,
+    pub(crate) violations: Vec<ReportedViolation>,
 }
 
 /// A limit or rule that no object violates.
 #[derive(Debug, Serialize)]
-pub struct UnusedClause {
+pub(crate) struct UnusedClause {
     /// Source location of the limit or rule.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Name of its policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// Title of the limit or rule.
-    pub clause: String,
+    pub(crate) clause: String,
 }
 
 /// A limit or rule that is never the only one to deny an object.
 #[derive(Debug, Serialize)]
-pub struct ShadowedClause {
+pub(crate) struct ShadowedClause {
     /// Source location of the limit or rule.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Name of its policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// Title of the limit or rule.
-    pub clause: String,
+    pub(crate) clause: String,
     /// Number of objects that it denies.
-    pub denied: usize,
+    pub(crate) denied: usize,
     /// Other limits and rules that deny all of these objects; empty if no single one does.
-    pub beside: Vec<String>,
+    pub(crate) beside: Vec<String>,
 }
 
 /// An Exemption that lifts no violation.
 #[derive(Debug, Serialize)]
-pub struct IdleExemption {
+pub(crate) struct IdleExemption {
     /// Source location of the Exemption.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Name of the Exemption.
-    pub name: String,
+    pub(crate) name: String,
     /// Whether it has expired. If not, it lifts no violation of the objects that were judged.
-    pub expired: bool,
+    pub(crate) expired: bool,
     /// Number of objects for which an Exemption of this name lifts a violation in the old version.
-    pub before: usize,
+    pub(crate) before: usize,
 }
 
 /// Counts over all objects.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ReviewSummary {
+pub(crate) struct ReviewSummary {
     /// Chaos objects that both versions judged.
-    pub compared: usize,
+    pub(crate) compared: usize,
     /// Objects that are newly denied.
-    pub denied: usize,
+    pub(crate) denied: usize,
     /// Objects that are newly allowed.
-    pub allowed: usize,
+    pub(crate) allowed: usize,
     /// Objects for which only the reasons changed.
-    pub reasons: usize,
+    pub(crate) reasons: usize,
     /// Objects whose verdict is unchanged.
-    pub same: usize,
+    pub(crate) same: usize,
     /// Compared objects that cannot be fully parsed. They are denied regardless of the policies.
-    pub unreadable: usize,
+    pub(crate) unreadable: usize,
     /// Objects that were not judged, by reason and kind.
-    pub not_judged: NotJudged,
+    pub(crate) not_judged: NotJudged,
 }
 
 /// What a review counts, besides the verdicts on chaos.

@@ -20,13 +20,13 @@ const MAX_LIST_LINES: usize = 50;
 const MAX_VALUE_LENGTH: usize = 200;
 
 /// Header, per-line prefix and footer of a list.
-pub type ListFrame<'a> = (&'a str, &'a str, &'a str);
+pub(crate) type ListFrame<'a> = (&'a str, &'a str, &'a str);
 
 /// Writes the report.
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
+pub(crate) fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
     let changes = report.changes.iter().map(describe_change);
     write_list(out, ("", "", "\n"), changes)?;
     let policies = report.policies.iter().map(describe_policy_change);
@@ -53,7 +53,7 @@ pub fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()> {
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub fn write_list(
+pub(crate) fn write_list(
     out: &mut dyn Write,
     (header, prefix, footer): ListFrame<'_>,
     lines: impl ExactSizeIterator<Item = String>,
@@ -93,7 +93,7 @@ fn describe_change(change: &ObjectChange) -> String {
 
 /// Returns the label for the change of a verdict.
 #[must_use]
-pub fn change_label(change: &ObjectChange) -> &'static str {
+pub(crate) fn change_label(change: &ObjectChange) -> &'static str {
     let denied = change.after.decision == Decision::Deny.name();
     match change.change {
         ChangeKind::Denied => "newly denied",
@@ -105,13 +105,13 @@ pub fn change_label(change: &ObjectChange) -> &'static str {
 
 /// Returns the removed violations prefixed with `-`, and the added ones prefixed with `+`.
 #[must_use]
-pub fn reasons(change: &ObjectChange) -> Vec<String> {
+pub(crate) fn reasons(change: &ObjectChange) -> Vec<String> {
     let differing = diff_violations(&change.before, &change.after);
     differing.map(|(sign, it)| format!("{sign} {}", describe_violation(it))).collect()
 }
 
 /// Returns the removed violations with `-`, then the added ones with `+`.
-pub fn diff_violations<'s>(
+pub(crate) fn diff_violations<'s>(
     before: &'s VersionVerdict,
     after: &'s VersionVerdict,
 ) -> impl Iterator<Item = (char, &'s ReportedViolation)> {
@@ -166,7 +166,7 @@ fn describe_clause_change(change: &ClauseChange) -> String {
 
 /// Formats a field value on one line.
 #[must_use]
-pub fn format_value(value: &serde_json::Value) -> String {
+pub(crate) fn format_value(value: &serde_json::Value) -> String {
     let text = value.as_str().map(str::to_owned);
     let text = text.unwrap_or_else(|| value.to_string());
     let words: Vec<&str> = text.split_whitespace().collect();
@@ -175,7 +175,7 @@ pub fn format_value(value: &serde_json::Value) -> String {
 
 /// Describes how many objects a limit denies, and what else denies them.
 #[must_use]
-pub fn describe_shadowing(denied: usize, others: &[String]) -> String {
+pub(crate) fn describe_shadowing(denied: usize, others: &[String]) -> String {
     match others.first() {
         Some(other) => format!("{denied} denied, all also denied by {other}"),
         None => format!("{denied} denied, each also denied by another limit or rule"),
@@ -184,7 +184,7 @@ pub fn describe_shadowing(denied: usize, others: &[String]) -> String {
 
 /// Describes why an Exemption has no effect.
 #[must_use]
-pub fn describe_idle(exemption: &IdleExemption) -> String {
+pub(crate) fn describe_idle(exemption: &IdleExemption) -> String {
     let name = &exemption.name;
     match (exemption.expired, exemption.before) {
         (true, _) => format!("Exemption {name} has expired"),
@@ -195,7 +195,7 @@ pub fn describe_idle(exemption: &IdleExemption) -> String {
 
 /// Returns the one-line summary of a review.
 #[must_use]
-pub fn counts(report: &ReviewReport) -> String {
+pub(crate) fn counts(report: &ReviewReport) -> String {
     let summary = &report.summary;
     let always = [
         (summary.denied, "newly denied"),

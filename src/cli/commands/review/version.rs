@@ -15,15 +15,15 @@ use crate::cli::inputs::manifest::{Manifest, ManifestReader};
 use crate::guard::policy::PolicySet;
 
 /// One version of the policies and Exemptions.
-pub struct PolicyVersion {
+pub(crate) struct PolicyVersion {
     /// The path or revision, as given.
-    pub name: String,
+    pub(crate) name: String,
     /// Manifests of the policies and Exemptions.
-    pub written: Vec<Manifest>,
+    pub(crate) written: Vec<Manifest>,
     /// The compiled policies and Exemptions.
-    pub set: PolicySet,
+    pub(crate) set: PolicySet,
     /// The search paths that do not exist in this version.
-    pub missing: Vec<String>,
+    pub(crate) missing: Vec<String>,
 }
 
 impl PolicyVersion {
@@ -34,7 +34,7 @@ impl PolicyVersion {
     /// # Errors
     /// Fails if the version does not exist, or if a file that may contain a policy cannot be read,
     /// because its restrictions would be unknown.
-    pub fn read(name: &str, search_paths: &[String]) -> anyhow::Result<Self> {
+    pub(crate) fn read(name: &str, search_paths: &[String]) -> anyhow::Result<Self> {
         let (texts, missing) = read_files(name, search_paths)?;
         let mut manifests = Vec::new();
         let mut failures = Vec::new();
@@ -66,7 +66,7 @@ impl PolicyVersion {
     /// Locates a limit or rule by the names that a violation uses, falling back to the start of the
     /// policy. Returns `None` if there is no such policy.
     #[must_use]
-    pub fn locate(&self, policy: &str, limit: &str) -> Option<(&str, Position)> {
+    pub(crate) fn locate(&self, policy: &str, limit: &str) -> Option<(&str, Position)> {
         let mut policies = self.written.iter().filter(|it| it.object.is(GROUP, POLICY));
         let found = policies.find(|it| it.object.reference().name == policy)?;
         let all = clauses(&found.object);

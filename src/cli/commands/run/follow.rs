@@ -43,7 +43,7 @@ const DRY_RUN_REASON: &str = "DryRun";
 const ABORT_OFFER: Duration = Duration::from_secs(5);
 
 /// Follows a run until it finishes.
-pub struct RunFollower {
+pub(crate) struct RunFollower {
     runs: Api<ExperimentRun>,
     name: NamespacedName,
 }
@@ -51,7 +51,7 @@ pub struct RunFollower {
 /// Reports an error during the wait. Uses the exit code of a run error, so that it cannot be
 /// mistaken for another run outcome.
 #[must_use]
-pub fn report_failure(error: &anyhow::Error) -> Outcome {
+pub(crate) fn report_failure(error: &anyhow::Error) -> Outcome {
     if !is_broken_pipe(error) {
         print_diagnostic(&format!("{error:#}"));
     }
@@ -71,7 +71,7 @@ fn exit_code(outcome: Option<RunOutcome>) -> u8 {
 }
 
 /// Tells the user that the run continues unobserved, and how to stop it.
-pub fn warn_run_continues(run: &NamespacedName, state: &str) {
+pub(crate) fn warn_run_continues(run: &NamespacedName, state: &str) {
     print_diagnostic(&format!(
         "{run} {state}; the run continues: stop it with `firebreak stop {run}`, or check it with `firebreak status`"
     ));
@@ -80,7 +80,7 @@ pub fn warn_run_continues(run: &NamespacedName, state: &str) {
 impl RunFollower {
     /// Creates a follower for the named run.
     #[must_use]
-    pub fn new(client: Client, name: NamespacedName) -> Self {
+    pub(crate) fn new(client: Client, name: NamespacedName) -> Self {
         Self { runs: Api::namespaced(client, &name.namespace), name }
     }
 
@@ -88,7 +88,7 @@ impl RunFollower {
     ///
     /// # Errors
     /// Fails if the run can no longer be read.
-    pub async fn wait(
+    pub(crate) async fn wait(
         &self,
         timeout: Option<Duration>,
         out: &mut dyn Write,

@@ -1,6 +1,6 @@
 //! `firebreak run`: creates an ExperimentRun, on which the leader in the cluster then acts.
 
-pub mod follow;
+pub(crate) mod follow;
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -26,7 +26,7 @@ use follow::RunFollower;
 
 /// Arguments of `run`.
 #[derive(Debug, Clone, Args)]
-pub struct RunArgs {
+pub(crate) struct RunArgs {
     /// SanctionedExperiment to run, as NAME or NAMESPACE/NAME
     pub(super) experiment: String,
     /// Namespace of the experiment. Defaults to the namespace of the kubeconfig context
@@ -57,7 +57,7 @@ impl RunArgs {
     /// # Errors
     /// Fails if the run cannot be created. With `--wait`, errors are mapped to a run exit code
     /// instead.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let result = self.live.try_with_client(async |client| {
             let run = self.create_run(&client).await?;
             let written = writeln!(out, "{run} created").and_then(|()| out.flush());

@@ -37,7 +37,7 @@ use crate::run::supervise::stop::StopMethod;
 /// A chaos object that has a fault in effect, or can still start one.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct ChaosRow {
+pub(crate) struct ChaosRow {
     api_version: String,
     kind: String,
     namespace: String,

@@ -7,7 +7,7 @@ mod paused;
 #[cfg(test)]
 mod replay;
 mod run;
-pub mod table;
+pub(crate) mod table;
 
 use std::collections::BTreeMap;
 use std::io::Write;
@@ -40,7 +40,7 @@ use chaos::ChaosOverview;
 use table::{Screen, Table};
 
 use crate::cli::inputs::webhook_state::WebhookState;
-pub use chaos::ChaosRow;
+pub(crate) use chaos::ChaosRow;
 use paused::PausedRow;
 
 const EMERGENCY_STOP_KIND: &str = "EmergencyStop";
@@ -53,7 +53,7 @@ const CHAOS_POLL_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Arguments of `status`.
 #[derive(Debug, Clone, Args)]
-pub struct StatusArgs {
+pub(crate) struct StatusArgs {
     /// Run to show in full, as NAME or NAMESPACE/NAME
     #[arg(conflicts_with_all = ["watch", "all_namespaces"])]
     run: Option<String>,
@@ -79,19 +79,19 @@ pub struct StatusArgs {
 /// Output of `status --format json`.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct StatusReport {
+pub(crate) struct StatusReport {
     /// Schema version.
-    pub version: &'static str,
+    pub(crate) version: &'static str,
     /// Kinds that the user is forbidden to list. The report says nothing about their objects.
-    pub unseen: Vec<&'static str>,
+    pub(crate) unseen: Vec<&'static str>,
     /// EmergencyStops, sorted by name.
-    pub emergency_stops: Vec<StopRow>,
+    pub(crate) emergency_stops: Vec<StopRow>,
     /// Runs, unfinished ones first, then newest first.
-    pub runs: Vec<RunRow>,
+    pub(crate) runs: Vec<RunRow>,
     /// Chaos objects that have a fault in effect or can still start one.
-    pub chaos: Vec<ChaosRow>,
+    pub(crate) chaos: Vec<ChaosRow>,
     /// Errors that leave `chaos` incomplete.
-    pub chaos_errors: Vec<String>,
+    pub(crate) chaos_errors: Vec<String>,
     #[serde(flatten)]
     notices: notices::Notices,
     /// Chaos objects that firebreak has paused.
@@ -145,61 +145,61 @@ impl StatusReport {
 /// An EmergencyStop.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct StopRow {
+pub(crate) struct StopRow {
     /// Name of the EmergencyStop.
-    pub name: String,
+    pub(crate) name: String,
     /// Reason given by its creator.
-    pub reason: String,
+    pub(crate) reason: String,
     /// True if it has no scope and so stops all runs.
-    pub everything: bool,
+    pub(crate) everything: bool,
     /// Number of runs and other chaos objects that have not stopped yet.
-    pub stopping: u32,
+    pub(crate) stopping: u32,
     /// Number of runs and other chaos objects that have stopped.
-    pub stopped: u32,
+    pub(crate) stopped: u32,
     /// The chaos objects and runs in its scope.
-    pub objects: Vec<StoppedObject>,
+    pub(crate) objects: Vec<StoppedObject>,
 }
 
 /// An ExperimentRun.
 #[derive(Debug, Clone, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct RunRow {
+pub(crate) struct RunRow {
     /// Namespace of the run.
-    pub namespace: String,
+    pub(crate) namespace: String,
     /// Name of the run.
-    pub name: String,
+    pub(crate) name: String,
     /// Name of its SanctionedExperiment, in the same namespace.
-    pub experiment: String,
+    pub(crate) experiment: String,
     /// True for a dry run, which injects no faults.
-    pub dry_run: bool,
+    pub(crate) dry_run: bool,
     /// Current phase.
-    pub phase: RunPhase,
+    pub(crate) phase: RunPhase,
     /// Outcome of the run.
-    pub outcome: Option<RunOutcome>,
+    pub(crate) outcome: Option<RunOutcome>,
     /// Whether firebreak observed the fault itself. Absent if nothing was injected.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub verified: Option<bool>,
+    pub(crate) verified: Option<bool>,
     /// Machine-readable reason for the outcome.
-    pub reason: Option<String>,
+    pub(crate) reason: Option<String>,
     /// Human-readable explanation of the outcome.
-    pub message: Option<String>,
+    pub(crate) message: Option<String>,
     /// Pods that the run may hit, as `namespace/name`.
-    pub targets: Vec<String>,
+    pub(crate) targets: Vec<String>,
     /// Time that recovery took.
-    pub recovery: Option<SecondsRange>,
+    pub(crate) recovery: Option<SecondsRange>,
     /// The same in milliseconds, unless an earlier release measured it.
-    pub recovery_milliseconds: Option<BoundsStatus>,
+    pub(crate) recovery_milliseconds: Option<BoundsStatus>,
     /// Creation time.
-    pub created: Option<Timestamp>,
+    pub(crate) created: Option<Timestamp>,
 }
 
 /// Bounds of a duration, in seconds.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-pub struct SecondsRange {
+pub(crate) struct SecondsRange {
     /// Lower bound.
-    pub low: u64,
+    pub(crate) low: u64,
     /// Upper bound.
-    pub high: u64,
+    pub(crate) high: u64,
 }
 
 /// Returns the author of each stop that has one, by name of the stop.
@@ -262,7 +262,7 @@ impl StatusArgs {
     /// # Errors
     /// Fails if the status cannot be read. With `--watch`, failed polls after the first are
     /// reported and retried.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         if self.all_namespaces || self.run.is_some() {
             return self.show(out);
         }

@@ -47,7 +47,7 @@ type Cells = [String; HEADERS.len()];
 
 /// A table that rows are appended to. Each column is as wide as its widest cell so far.
 #[derive(Debug, Default)]
-pub struct Table {
+pub(crate) struct Table {
     widths: [usize; HEADERS.len()],
     format: TableFormat,
 }
@@ -260,19 +260,19 @@ pub(super) fn targets(all: &[String]) -> Option<String> {
 }
 
 /// A terminal area that is redrawn in place.
-pub struct Screen(ProgressBar);
+pub(crate) struct Screen(ProgressBar);
 
 impl Screen {
     /// Returns `None` if stdout is not a terminal.
     #[must_use]
-    pub fn new() -> Option<Self> {
+    pub(crate) fn new() -> Option<Self> {
         let bar = ProgressBar::with_draw_target(None, ProgressDrawTarget::stdout());
         bar.set_style(ProgressStyle::with_template("{msg}").ok()?);
         (!bar.is_hidden()).then_some(Self(bar))
     }
 
     /// Replaces the displayed text.
-    pub fn show(&self, text: &str) {
+    pub(crate) fn show(&self, text: &str) {
         let plain = anstream::AutoStream::choice(&std::io::stdout()) == ColorChoice::Never;
         let text = text.trim_end();
         self.0.set_message(if plain { strip_str(text).to_string() } else { text.to_owned() });

@@ -26,7 +26,7 @@ use object::{ChaosName, stop_object};
 
 /// Arguments of `stop`.
 #[derive(Debug, Clone, Args)]
-pub struct StopArgs {
+pub(crate) struct StopArgs {
     /// Run or chaos object to stop, as `status` lists it: NAME, NAMESPACE/NAME or KIND/NAMESPACE/NAME.
     /// A chaos object is stopped with its parent and siblings. Without a target, lists the runs that
     /// can be stopped
@@ -61,7 +61,7 @@ impl StopArgs {
     ///
     /// # Errors
     /// Fails if the request cannot be written to the cluster.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         self.live.try_with_client(async |client| self.stop(client, out).await)
     }
 

@@ -19,63 +19,63 @@ const NO_POLICY: &str = "test has no policy, expected `policy` in the test, a po
  the Markdown file, or --policy";
 
 /// A file that contains tests.
-pub struct TestFile {
+pub(crate) struct TestFile {
     /// Path of the file.
-    pub path: PathBuf,
+    pub(crate) path: PathBuf,
     /// Path as shown in messages.
-    pub file: String,
+    pub(crate) file: String,
     /// Content of the file.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 /// Result of parsing a test file.
 #[derive(Default)]
-pub struct ParsedTests {
+pub(crate) struct ParsedTests {
     /// The tests, in file order.
-    pub all: Vec<PolicyTest>,
+    pub(crate) all: Vec<PolicyTest>,
     /// Parse errors. The affected tests are missing from `all`.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Line that shows that the file is not about policies, if any.
-    pub skipped: Option<usize>,
+    pub(crate) skipped: Option<usize>,
 }
 
 /// A policy test.
-pub struct PolicyTest {
+pub(crate) struct PolicyTest {
     /// Name of the test.
-    pub name: String,
+    pub(crate) name: String,
     /// Line on which the test starts.
-    pub line: usize,
+    pub(crate) line: usize,
     /// Cluster and policies to judge with.
-    pub scene: Fixture,
+    pub(crate) scene: Fixture,
     /// Requests to judge, in order.
-    pub asked: Vec<TestRequest>,
+    pub(crate) asked: Vec<TestRequest>,
     /// Expected verdict for each request.
-    pub expected: Vec<ExpectedVerdict>,
+    pub(crate) expected: Vec<ExpectedVerdict>,
     /// Location of the expectations in the file.
-    pub place: LineSpan,
+    pub(crate) place: LineSpan,
 }
 
 /// A request and the time at which to judge it.
-pub struct TestRequest {
+pub(crate) struct TestRequest {
     /// The request.
-    pub request: Request,
+    pub(crate) request: Request,
     /// Time at which to judge.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
 }
 
 /// A range of whole lines in a file, with their indentation.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LineSpan {
+pub(crate) struct LineSpan {
     /// 1-based line numbers, with an exclusive end.
-    pub lines: Range<usize>,
+    pub(crate) lines: Range<usize>,
     /// Prefix of each line: spaces or a list marker.
-    pub indent: String,
+    pub(crate) indent: String,
 }
 
 impl TestFile {
     /// Resolves `name` relative to the directory of this file.
     #[must_use]
-    pub fn resolve(&self, name: &str) -> PathBuf {
+    pub(crate) fn resolve(&self, name: &str) -> PathBuf {
         self.path.with_file_name("").join(name)
     }
 
@@ -83,7 +83,7 @@ impl TestFile {
     ///
     /// # Errors
     /// Fails if there are no default policies.
-    pub fn with_default_policies(
+    pub(crate) fn with_default_policies(
         &self,
         fixture: &Fixture,
         base: &Fixture,
@@ -97,13 +97,13 @@ impl TestFile {
 
     /// Creates a failure at a line of this file.
     #[must_use]
-    pub fn failure(&self, line: usize, message: impl Into<String>) -> InputFailure {
+    pub(crate) fn failure(&self, line: usize, message: impl Into<String>) -> InputFailure {
         InputFailure::at(self.source(line), message)
     }
 
     /// Returns the source location of a line of this file.
     #[must_use]
-    pub fn source(&self, line: usize) -> SourceLocation {
+    pub(crate) fn source(&self, line: usize) -> SourceLocation {
         SourceLocation { file: self.file.clone(), line }
     }
 }
@@ -131,7 +131,10 @@ impl PolicyTest {
     ///
     /// # Errors
     /// Fails if the policies do not compile.
-    pub fn run(&self, coverage: &mut Coverage) -> Result<Vec<ActualVerdict>, Vec<InputFailure>> {
+    pub(crate) fn run(
+        &self,
+        coverage: &mut Coverage,
+    ) -> Result<Vec<ActualVerdict>, Vec<InputFailure>> {
         let policies = self.scene.rules.compiled()?;
         let inventory = self.scene.world.inventory();
         coverage.register(&self.scene.rules);

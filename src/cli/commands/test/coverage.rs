@@ -19,7 +19,7 @@ type ClauseKey = (String, usize, String, String);
 
 /// Collects the coverage of limits and rules.
 #[derive(Default)]
-pub struct Coverage {
+pub(crate) struct Coverage {
     clauses: BTreeMap<ClauseKey, ClauseCoverage>,
 }
 
@@ -34,42 +34,42 @@ struct ClauseCoverage {
 /// Coverage section of `test --format json`.
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct CoverageReport {
+pub(crate) struct CoverageReport {
     /// Number of limits and rules in the policies under test.
-    pub all: usize,
+    pub(crate) all: usize,
     /// Number of them that at least one test violates.
-    pub violated: usize,
+    pub(crate) violated: usize,
     /// Percentage of them that at least one test violates, rounded down.
-    pub percent: usize,
+    pub(crate) percent: usize,
     /// Value of `--min-coverage`; `null` if not given.
-    pub wanted: Option<usize>,
+    pub(crate) wanted: Option<usize>,
     /// Limits and rules that no test violates, sorted by file and line.
-    pub missing: Vec<UncoveredClause>,
+    pub(crate) missing: Vec<UncoveredClause>,
 }
 
 /// A limit or rule that no test violates.
 #[derive(Debug, Serialize)]
-pub struct UncoveredClause {
+pub(crate) struct UncoveredClause {
     /// Source location of the limit or rule.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Name of its policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// Title of the limit or rule.
-    pub clause: String,
+    pub(crate) clause: String,
     /// Whether its policy applied in any test.
-    pub asked: bool,
+    pub(crate) asked: bool,
 }
 
 impl UncoveredClause {
     /// Returns the display name.
     #[must_use]
-    pub fn name(&self) -> String {
+    pub(crate) fn name(&self) -> String {
         format!("{} of policy {}", self.clause, self.policy)
     }
 
     /// Returns the reason why it is not covered.
     #[must_use]
-    pub fn reason(&self) -> &'static str {
+    pub(crate) fn reason(&self) -> &'static str {
         if self.asked { "not violated by any test" } else { "not evaluated by any test" }
     }
 }
@@ -88,14 +88,14 @@ fn restrictive_clauses(policy: &Manifest) -> impl Iterator<Item = Clause> {
 impl CoverageReport {
     /// Returns the required percentage if it was not reached.
     #[must_use]
-    pub fn unmet_minimum(&self) -> Option<usize> {
+    pub(crate) fn unmet_minimum(&self) -> Option<usize> {
         self.wanted.filter(|min_percent| self.percent < *min_percent)
     }
 }
 
 impl Coverage {
     /// Registers the limits and rules of policies, whether or not any test evaluates them.
-    pub fn register(&mut self, rules: &FixturePolicies) {
+    pub(crate) fn register(&mut self, rules: &FixturePolicies) {
         let policies = rules.written.iter().filter(|it| it.object.is(GROUP, POLICY));
         for policy in policies {
             for clause in restrictive_clauses(policy) {
@@ -106,7 +106,12 @@ impl Coverage {
     }
 
     /// Records a verdict.
-    pub fn record(&mut self, fixture: &Fixture, test_request: &TestRequest, verdict: &Verdict) {
+    pub(crate) fn record(
+        &mut self,
+        fixture: &Fixture,
+        test_request: &TestRequest,
+        verdict: &Verdict,
+    ) {
         let (Ok(policies), Some(assessment)) = (fixture.rules.compiled(), &verdict.assessment)
         else {
             return;
@@ -136,7 +141,7 @@ impl Coverage {
 
     /// Builds the coverage report. `min_percent` is the required percentage, if any.
     #[must_use]
-    pub fn report(&self, min_percent: Option<usize>) -> CoverageReport {
+    pub(crate) fn report(&self, min_percent: Option<usize>) -> CoverageReport {
         let all = self.clauses.len();
         let missing = self.missing();
         let violated = all - missing.len();

@@ -10,39 +10,39 @@ use crate::guard::judge::Verdict;
 use crate::guard::policy::Violation;
 
 /// The decisions that a verdict can start with. `NotJudged` is distinct from `Allow`.
-pub const DECISIONS: [&str; 4] = ["Allow", "Warn", "Deny", "NotJudged"];
+pub(crate) const DECISIONS: [&str; 4] = ["Allow", "Warn", "Deny", "NotJudged"];
 
 /// Wildcard that matches any reasons that are not listed.
-pub const WILDCARD: &str = "...";
+pub(crate) const WILDCARD: &str = "...";
 
 /// Actual verdict on one request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct ActualVerdict {
+pub(crate) struct ActualVerdict {
     /// One of [`DECISIONS`].
-    pub decision: &'static str,
+    pub(crate) decision: &'static str,
     /// One item per violation: its reason, policy, limit and message, with the remedy on a second
     /// line.
-    pub reasons: Vec<String>,
+    pub(crate) reasons: Vec<String>,
 }
 
 /// Expected verdict on one request.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct ExpectedVerdict {
+pub(crate) struct ExpectedVerdict {
     /// One of [`DECISIONS`].
-    pub decision: String,
+    pub(crate) decision: String,
     /// Prefix of each expected reason.
-    pub reasons: Vec<String>,
+    pub(crate) reasons: Vec<String>,
     /// Whether additional reasons are accepted.
-    pub open: bool,
+    pub(crate) open: bool,
 }
 
 /// A line of a diff.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct DiffLine {
+pub(crate) struct DiffLine {
     /// `-` if only expected, `+` if only actual, a space if both.
-    pub sign: char,
+    pub(crate) sign: char,
     /// The decision, or a reason.
-    pub text: String,
+    pub(crate) text: String,
 }
 
 impl From<&Verdict> for ActualVerdict {
@@ -85,7 +85,7 @@ fn matches_prefix(prefix: &str, reason: &str) -> bool {
 /// # Errors
 /// Returns the index of a line that belongs to no verdict, and a message that lists what is
 /// accepted there.
-pub fn parse(text: &str) -> Result<Vec<ExpectedVerdict>, (usize, String)> {
+pub(crate) fn parse(text: &str) -> Result<Vec<ExpectedVerdict>, (usize, String)> {
     let mut all: Vec<ExpectedVerdict> = Vec::new();
     for (index, line) in text.lines().map(str::trim_end).enumerate() {
         if DECISIONS.contains(&line) {
@@ -119,7 +119,7 @@ impl ExpectedVerdict {
 
     /// Compares the expectation with the actual verdict.
     #[must_use]
-    pub fn diff(&self, actual: &ActualVerdict) -> Vec<DiffLine> {
+    pub(crate) fn diff(&self, actual: &ActualVerdict) -> Vec<DiffLine> {
         let line = |sign, text: &str| DiffLine { sign, text: text.to_owned() };
         let same = self.decision == actual.decision;
         let mut lines = if same {
@@ -143,7 +143,7 @@ impl ExpectedVerdict {
 
     /// Whether the reasons are written with full messages. `None` if there are no reasons.
     #[must_use]
-    pub fn has_full_messages(&self) -> Option<bool> {
+    pub(crate) fn has_full_messages(&self) -> Option<bool> {
         let mut reasons = self.reasons.iter();
         (!self.reasons.is_empty()).then(|| reasons.any(|reason| reason.contains("  ")))
     }
@@ -151,7 +151,7 @@ impl ExpectedVerdict {
     /// Builds the expectation that matches a verdict, with full messages if `full` is set, and with
     /// reason names only otherwise.
     #[must_use]
-    pub fn from_actual(actual: &ActualVerdict, full: bool) -> Self {
+    pub(crate) fn from_actual(actual: &ActualVerdict, full: bool) -> Self {
         let mut reasons: Vec<String> = Vec::new();
         for reason in &actual.reasons {
             let name = reason.split("  ").next().unwrap_or(reason);
@@ -164,7 +164,7 @@ impl ExpectedVerdict {
     }
 
     /// Returns the lines of the `text expected` block for this expectation.
-    pub fn lines(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &str> {
         let reasons = self.reasons.iter().flat_map(|reason| reason.lines());
         let others = self.open && !self.reasons.is_empty();
         let others = others.then_some(WILDCARD);
@@ -175,7 +175,7 @@ impl ExpectedVerdict {
 /// Compares expected and actual verdicts pairwise. If the counts differ, the extra ones are
 /// reported as missing or unexpected.
 #[must_use]
-pub fn compare(expected: &[ExpectedVerdict], actual: &[ActualVerdict]) -> Vec<DiffLine> {
+pub(crate) fn compare(expected: &[ExpectedVerdict], actual: &[ActualVerdict]) -> Vec<DiffLine> {
     let mut lines = Vec::new();
     for index in 0..expected.len().max(actual.len()) {
         match (expected.get(index), actual.get(index)) {

@@ -8,7 +8,7 @@ use crate::cli::report::formats::{EntryStatus, Finding, Findings, ReportEntry, S
 
 /// Converts a report to findings.
 #[must_use]
-pub fn from_report(report: &TestReport) -> Findings {
+pub(crate) fn from_report(report: &TestReport) -> Findings {
     let repo = RepoRoot::discover();
     let results = report.results.iter().map(|it| test_entry(it, &repo));
     let skip_reason = "tests backups, not policies";

@@ -15,43 +15,43 @@ use crate::guard::policy::PolicySet;
 use crate::model::inventory::{ClusterCache, Inventory, is_profile};
 
 /// Manifests, or the failures that prevented reading them.
-pub type LoadResult = Result<Rc<ManifestSet>, Vec<InputFailure>>;
+pub(crate) type LoadResult = Result<Rc<ManifestSet>, Vec<InputFailure>>;
 
 /// The cluster and policies that a test is judged with.
 #[derive(Clone, Default)]
-pub struct Fixture {
+pub(crate) struct Fixture {
     /// The cluster.
-    pub world: Rc<FixtureWorld>,
+    pub(crate) world: Rc<FixtureWorld>,
     /// The policies.
-    pub rules: Rc<FixturePolicies>,
+    pub(crate) rules: Rc<FixturePolicies>,
 }
 
 /// Cluster state, with a lazily built inventory.
 #[derive(Default)]
-pub struct FixtureWorld {
+pub(crate) struct FixtureWorld {
     cluster: ClusterCache,
     inventory: OnceCell<Inventory>,
 }
 
 /// Policies and Exemptions, compiled lazily.
 #[derive(Default)]
-pub struct FixturePolicies {
+pub(crate) struct FixturePolicies {
     /// Manifests of the policies and Exemptions.
-    pub written: Vec<Manifest>,
+    pub(crate) written: Vec<Manifest>,
     set: OnceCell<Result<PolicySet, Vec<InputFailure>>>,
 }
 
 impl Fixture {
     /// Returns a fixture with this cluster and no policies, for tests that specify their own.
     #[must_use]
-    pub fn without_policies(&self) -> Self {
+    pub(crate) fn without_policies(&self) -> Self {
         Self { world: Rc::clone(&self.world), ..Self::default() }
     }
 
     /// Returns a fixture with these objects added to the cluster, replacing those with the same
     /// name.
     #[must_use]
-    pub fn with_world(&self, additions: &[Rc<ManifestSet>]) -> Self {
+    pub(crate) fn with_world(&self, additions: &[Rc<ManifestSet>]) -> Self {
         if additions.is_empty() {
             return self.clone();
         }
@@ -70,7 +70,7 @@ impl Fixture {
 
     /// Returns a fixture with these policies added.
     #[must_use]
-    pub fn with_policies(&self, additions: &[Rc<ManifestSet>]) -> Self {
+    pub(crate) fn with_policies(&self, additions: &[Rc<ManifestSet>]) -> Self {
         if additions.is_empty() {
             return self.clone();
         }
@@ -98,7 +98,7 @@ impl From<ClusterCache> for FixtureWorld {
 impl FixtureWorld {
     /// Returns the inventory of the cluster.
     #[must_use]
-    pub fn inventory(&self) -> &Inventory {
+    pub(crate) fn inventory(&self) -> &Inventory {
         self.inventory.get_or_init(|| self.cluster.inventory_from_files())
     }
 }
@@ -106,7 +106,7 @@ impl FixtureWorld {
 impl FixturePolicies {
     /// Selects the policies and Exemptions among `manifests`.
     #[must_use]
-    pub fn from_manifests(manifests: &[Manifest]) -> Self {
+    pub(crate) fn from_manifests(manifests: &[Manifest]) -> Self {
         Self { written: select_policies(manifests), set: OnceCell::new() }
     }
 
@@ -114,23 +114,23 @@ impl FixturePolicies {
     ///
     /// # Errors
     /// Returns every compile error.
-    pub fn compiled(&self) -> Result<&PolicySet, Vec<InputFailure>> {
+    pub(crate) fn compiled(&self) -> Result<&PolicySet, Vec<InputFailure>> {
         let set = self.set.get_or_init(|| compile(&self.written));
         set.as_ref().map_err(Clone::clone)
     }
 }
 
 /// Cache of the files that tests refer to, so that each is read only once.
-pub struct ManifestCache<'a> {
+pub(crate) struct ManifestCache<'a> {
     /// Reader for manifests.
-    pub reader: ManifestReader<'a>,
+    pub(crate) reader: ManifestReader<'a>,
     entries: RefCell<BTreeMap<String, Rc<ManifestSet>>>,
 }
 
 impl<'a> ManifestCache<'a> {
     /// Creates an empty cache.
     #[must_use]
-    pub fn new(reader: ManifestReader<'a>) -> Self {
+    pub(crate) fn new(reader: ManifestReader<'a>) -> Self {
         Self { reader, entries: RefCell::default() }
     }
 
@@ -138,7 +138,7 @@ impl<'a> ManifestCache<'a> {
     ///
     /// # Errors
     /// Returns every read failure.
-    pub fn load(&self, path: &Path) -> LoadResult {
+    pub(crate) fn load(&self, path: &Path) -> LoadResult {
         let path = path.display().to_string();
         let mut entries = self.entries.borrow_mut();
         let manifest_set = entries.entry(path.clone()).or_insert_with(|| {
@@ -153,7 +153,7 @@ impl<'a> ManifestCache<'a> {
 ///
 /// # Errors
 /// Returns every read failure.
-pub fn require_complete(manifest_set: Rc<ManifestSet>) -> LoadResult {
+pub(crate) fn require_complete(manifest_set: Rc<ManifestSet>) -> LoadResult {
     if manifest_set.failures.is_empty() {
         Ok(manifest_set)
     } else {

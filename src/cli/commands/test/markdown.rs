@@ -45,21 +45,21 @@ struct Block {
 }
 
 /// Parser for a Markdown test file.
-pub struct MarkdownParser<'a> {
+pub(crate) struct MarkdownParser<'a> {
     /// The file.
-    pub sheet: &'a TestFile,
+    pub(crate) sheet: &'a TestFile,
     /// Cache through which referenced files are read.
-    pub shelf: &'a ManifestCache<'a>,
+    pub(crate) shelf: &'a ManifestCache<'a>,
     /// Default cluster and policies.
-    pub base: &'a Fixture,
+    pub(crate) base: &'a Fixture,
     /// Default time at which to judge.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
 }
 
 impl MarkdownParser<'_> {
     /// Parses the tests of the file.
     #[must_use]
-    pub fn parse(&self) -> ParsedTests {
+    pub(crate) fn parse(&self) -> ParsedTests {
         let sections = sections(&self.sheet.text);
         let mut tests = ParsedTests::default();
         let mut blocks = sections.iter().flat_map(|section| &section.blocks);

@@ -2,15 +2,15 @@
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
-pub mod case;
-pub mod coverage;
-pub mod expected;
-pub mod findings;
-pub mod yaml;
-pub mod markdown;
-pub mod report;
-pub mod fixture;
-pub mod update;
+pub(crate) mod case;
+pub(crate) mod coverage;
+pub(crate) mod expected;
+pub(crate) mod findings;
+pub(crate) mod yaml;
+pub(crate) mod markdown;
+pub(crate) mod report;
+pub(crate) mod fixture;
+pub(crate) mod update;
 
 use std::fs;
 use std::io::Write;
@@ -45,7 +45,7 @@ const DEFAULT_NOW: &str = "2026-11-24T12:00:00Z";
 
 /// Arguments of `test`.
 #[derive(Debug, Clone, Args)]
-pub struct TestArgs {
+pub(crate) struct TestArgs {
     /// Files or directories with tests, written in Markdown or as YAML with a `tests` list
     #[arg(required = true)]
     paths: Vec<String>,
@@ -92,7 +92,7 @@ impl TestArgs {
     /// # Errors
     /// Fails if the shared inputs cannot be read, there are no tests, or a file or the output
     /// cannot be written.
-    pub fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
+    pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let reader = ManifestReader { namespace: &self.namespace, ..ManifestReader::default() };
         let cache = ManifestCache::new(reader.without_size_limit());
         let base = self.base_fixture(&cache)?;

@@ -14,54 +14,54 @@ use crate::cli::terminal::style::Paint;
 /// Output of `test --format json`.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
-pub struct TestReport {
+pub(crate) struct TestReport {
     /// Version of the report format.
-    pub version: &'static str,
+    pub(crate) version: &'static str,
     /// One result per test, sorted by file and line.
-    pub results: Vec<TestResult>,
+    pub(crate) results: Vec<TestResult>,
     /// Coverage of the policies under test; `null` if only some tests were run.
-    pub coverage: Option<CoverageReport>,
+    pub(crate) coverage: Option<CoverageReport>,
     /// Markdown files that are not policy tests.
-    pub skipped: Vec<SourceLocation>,
+    pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read. The affected tests were not run.
-    pub failures: Vec<InputFailure>,
+    pub(crate) failures: Vec<InputFailure>,
     /// Counts.
-    pub summary: TestSummary,
+    pub(crate) summary: TestSummary,
 }
 
 /// Result of one test.
 #[derive(Debug, Serialize)]
-pub struct TestResult {
+pub(crate) struct TestResult {
     /// Location of the start of the test.
-    pub source: SourceLocation,
+    pub(crate) source: SourceLocation,
     /// Name of the test.
-    pub name: String,
+    pub(crate) name: String,
     /// `passed`, `failed` or `rewritten`. A rewritten test failed, and now expects the actual
     /// verdict.
-    pub outcome: &'static str,
+    pub(crate) outcome: &'static str,
     /// Actual verdict for each object.
-    pub verdicts: Vec<ActualVerdict>,
+    pub(crate) verdicts: Vec<ActualVerdict>,
     /// Diff lines: `-` if only expected, `+` if only actual, a space if both. Empty if the test
     /// passed.
-    pub difference: Vec<String>,
+    pub(crate) difference: Vec<String>,
 }
 
 /// Counts over all tests.
 #[derive(Debug, Default, Serialize)]
-pub struct TestSummary {
+pub(crate) struct TestSummary {
     /// Tests that were run.
-    pub tests: usize,
+    pub(crate) tests: usize,
     /// Tests that passed.
-    pub passed: usize,
+    pub(crate) passed: usize,
     /// Tests that failed.
-    pub failed: usize,
+    pub(crate) failed: usize,
     /// Tests whose expectation was rewritten.
-    pub rewritten: usize,
+    pub(crate) rewritten: usize,
 }
 
 /// Formats a diff as lines, each prefixed with its sign.
 #[must_use]
-pub fn format_diff(difference: &[DiffLine]) -> Vec<String> {
+pub(crate) fn format_diff(difference: &[DiffLine]) -> Vec<String> {
     let lines = difference.iter().flat_map(|line| {
         let parts = line.text.lines();
         parts.map(|part| format!("{}{part}", line.sign))
@@ -71,7 +71,7 @@ pub fn format_diff(difference: &[DiffLine]) -> Vec<String> {
 
 impl TestReport {
     /// Adds a result, and counts it.
-    pub fn add(&mut self, result: TestResult) {
+    pub(crate) fn add(&mut self, result: TestResult) {
         let summary = &mut self.summary;
         summary.tests += 1;
         match result.outcome {
@@ -86,7 +86,7 @@ impl TestReport {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write_text(&self, out: &mut dyn Write) -> io::Result<()> {
         for result in self.results.iter().filter(|it| it.outcome != "passed") {
             let source = &result.source;
             let name = escape_to_one_line(&result.name);
@@ -119,7 +119,7 @@ impl TestReport {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn write_markdown(&self, out: &mut dyn Write) -> io::Result<()> {
+    pub(crate) fn write_markdown(&self, out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "### Chaos policy tests\n\n{}\n", self.counts())?;
         for failure in &self.failures {
             writeln!(out, "- {}", escape(&failure.to_string()))?;
@@ -144,7 +144,7 @@ impl TestReport {
 
     /// Returns the one-line summary with the count of each outcome.
     #[must_use]
-    pub fn counts(&self) -> String {
+    pub(crate) fn counts(&self) -> String {
         let TestSummary { tests, passed, failed, rewritten } = &self.summary;
         let if_nonzero = [(*rewritten, "rewritten"), (self.failures.len(), "unreadable")];
         let if_nonzero = if_nonzero.iter().filter(|(count, _)| *count > 0);
@@ -156,7 +156,7 @@ impl TestReport {
 
 /// Returns the one-line summary of coverage.
 #[must_use]
-pub fn coverage_summary(coverage: &CoverageReport) -> String {
+pub(crate) fn coverage_summary(coverage: &CoverageReport) -> String {
     let CoverageReport { all, violated, percent, .. } = coverage;
     let shortfall = coverage.unmet_minimum();
     let shortfall = shortfall.map(|min_percent| format!(", below the required {min_percent}%"));

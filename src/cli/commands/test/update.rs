@@ -9,14 +9,14 @@ use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
 use crate::cli::inputs::location::InputFailure;
 
 /// Replacement for a range of lines.
-pub struct LineEdit {
+pub(crate) struct LineEdit {
     span: LineSpan,
     lines: Vec<String>,
 }
 
 /// Whether a test file is YAML rather than Markdown.
 #[must_use]
-pub fn is_yaml(path: &Path) -> bool {
+pub(crate) fn is_yaml(path: &Path) -> bool {
     files::has_extension(path, MANIFEST_EXTENSIONS)
 }
 
@@ -25,7 +25,7 @@ pub fn is_yaml(path: &Path) -> bool {
 ///
 /// # Errors
 /// Fails if the expectation shares a line with other fields.
-pub fn build_edit(
+pub(crate) fn build_edit(
     test_file: &TestFile,
     test: &PolicyTest,
     actual: &[ActualVerdict],
@@ -56,7 +56,7 @@ pub fn build_edit(
 
 /// Applies all edits to `text`.
 #[must_use]
-pub fn apply_edits(text: &str, edits: &[LineEdit]) -> String {
+pub(crate) fn apply_edits(text: &str, edits: &[LineEdit]) -> String {
     let mut lines: Vec<String> = text.split_inclusive('\n').map(str::to_owned).collect();
     let mut edits: Vec<&LineEdit> = edits.iter().collect();
     // Apply from the end, so that the line numbers of the other edits stay valid.

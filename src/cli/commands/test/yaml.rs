@@ -58,15 +58,15 @@ struct Expectation {
 }
 
 /// Parser for a YAML test file.
-pub struct YamlParser<'a> {
+pub(crate) struct YamlParser<'a> {
     /// The file.
-    pub sheet: &'a TestFile,
+    pub(crate) sheet: &'a TestFile,
     /// Cache through which referenced files are read.
-    pub shelf: &'a ManifestCache<'a>,
+    pub(crate) shelf: &'a ManifestCache<'a>,
     /// Default cluster and policies.
-    pub base: &'a Fixture,
+    pub(crate) base: &'a Fixture,
     /// Default time at which to judge.
-    pub now: Timestamp,
+    pub(crate) now: Timestamp,
 }
 
 /// Cheap check for a `tests` list. Most files next to policies have none.
@@ -77,7 +77,7 @@ fn may_have_tests(text: &str) -> bool {
 impl YamlParser<'_> {
     /// Parses the tests of the file.
     #[must_use]
-    pub fn parse(&self) -> ParsedTests {
+    pub(crate) fn parse(&self) -> ParsedTests {
         let mut tests = ParsedTests::default();
         if !may_have_tests(&self.sheet.text) {
             return tests;
@@ -263,7 +263,7 @@ impl From<Expectation> for ExpectedVerdict {
 
 /// Formats an expectation as a one-line `expect` field.
 #[must_use]
-pub fn format_expect(expected: &ExpectedVerdict) -> String {
+pub(crate) fn format_expect(expected: &ExpectedVerdict) -> String {
     let quote = |reason: &String| {
         let is_name = reason.chars().all(char::is_alphanumeric);
         if is_name { reason.clone() } else { Value::from(reason.as_str()).to_string() }

@@ -15,23 +15,23 @@ use crate::guard::policy::{Enforcement, Violation};
 
 /// Result for one object or one unreadable input.
 #[derive(Debug, Clone)]
-pub struct ReportEntry {
+pub(crate) struct ReportEntry {
     /// Location of the start of the object.
-    pub place: FileLocation,
+    pub(crate) place: FileLocation,
     /// Display name, such as `PodChaos payments/kill-half`. Empty if the entry is about a whole
     /// input.
-    pub name: String,
+    pub(crate) name: String,
     /// Outcome for the object.
-    pub ending: EntryStatus,
+    pub(crate) ending: EntryStatus,
     /// Full explanation, as printed to a terminal.
-    pub text: String,
+    pub(crate) text: String,
     /// Problems found in the object.
-    pub findings: Vec<Finding>,
+    pub(crate) findings: Vec<Finding>,
 }
 
 /// Outcome of an entry.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum EntryStatus {
+pub(crate) enum EntryStatus {
     /// Passed. Holds the label to display.
     Fine(&'static str),
     /// Failed, so the command exits with code 1. Holds the label to display.
@@ -44,7 +44,7 @@ pub enum EntryStatus {
 
 /// Severity of a finding, ordered from lowest to highest. Reports list the highest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Severity {
+pub(crate) enum Severity {
     /// Informational.
     Note,
     /// Needs attention.
@@ -55,28 +55,28 @@ pub enum Severity {
 
 /// A single problem.
 #[derive(Debug, Clone)]
-pub struct Finding {
+pub(crate) struct Finding {
     /// Machine-readable reason.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Reason under which the finding is documented. Equals `reason` unless a rule sets a custom
     /// one.
-    pub explained: &'static str,
+    pub(crate) explained: &'static str,
     /// Severity.
-    pub weight: Severity,
+    pub(crate) weight: Severity,
     /// Location of the offending field.
-    pub place: FileLocation,
+    pub(crate) place: FileLocation,
     /// One-sentence description, followed by separate lines for the remedy and the policy.
-    pub message: String,
+    pub(crate) message: String,
     /// The policy, limit and field concerned. Stable when values in the message change.
-    pub source: String,
+    pub(crate) source: String,
     /// Name of the Exemption that lifts the finding, if any. A lifted finding does not count.
-    pub lifted_by: Option<String>,
+    pub(crate) lifted_by: Option<String>,
 }
 
 impl EntryStatus {
     /// Returns the label to display.
     #[must_use]
-    pub fn label(&self) -> &'static str {
+    pub(crate) fn label(&self) -> &'static str {
         match self {
             Self::Fine(label) | Self::Wrong(label) => label,
             Self::Unread => "unreadable",
@@ -88,7 +88,7 @@ impl EntryStatus {
 impl ReportEntry {
     /// Creates an entry whose text consists of the messages of its findings.
     #[must_use]
-    pub fn from_findings(
+    pub(crate) fn from_findings(
         location: FileLocation,
         name: &str,
         status: EntryStatus,
@@ -106,27 +106,27 @@ impl ReportEntry {
 
     /// Whether the input could be read.
     #[must_use]
-    pub fn is_readable(&self) -> bool {
+    pub(crate) fn is_readable(&self) -> bool {
         self.ending != EntryStatus::Unread
     }
 
     /// Returns the distinct reasons of the findings that no Exemption lifts.
     #[must_use]
-    pub fn reasons(&self) -> Vec<&str> {
+    pub(crate) fn reasons(&self) -> Vec<&str> {
         let unexempted = self.findings.iter().filter(|it| it.lifted_by.is_none());
         unique(unexempted.map(|it| it.reason.as_str()))
     }
 
     /// Returns the highest severity among the findings that no Exemption lifts.
     #[must_use]
-    pub fn max_severity(&self) -> Option<Severity> {
+    pub(crate) fn max_severity(&self) -> Option<Severity> {
         let unexempted = self.findings.iter().filter(|it| it.lifted_by.is_none());
         unexempted.map(|it| it.weight).max()
     }
 
     /// Creates an entry from a verdict. Findings are located with `positions`, if available.
     #[must_use]
-    pub fn from_verdict(
+    pub(crate) fn from_verdict(
         repo: &RepoRoot,
         source: &SourceLocation,
         positions: Option<&Positions>,
@@ -157,7 +157,7 @@ impl ReportEntry {
 
     /// Creates an entry for an input that could not be read.
     #[must_use]
-    pub fn from_failure(repo: &RepoRoot, failure: &InputFailure) -> Self {
+    pub(crate) fn from_failure(repo: &RepoRoot, failure: &InputFailure) -> Self {
         let position = Position { line: failure.line, column: failure.column };
         let location = repo.locate(&failure.file, position);
         let reason = "InputUnreadable";
@@ -176,14 +176,14 @@ impl ReportEntry {
 
     /// Creates an entry for a skipped document.
     #[must_use]
-    pub fn skipped(repo: &RepoRoot, source: &SourceLocation, reason: &str) -> Self {
+    pub(crate) fn skipped(repo: &RepoRoot, source: &SourceLocation, reason: &str) -> Self {
         let status = EntryStatus::LeftAside(reason.to_owned());
         Self::from_findings(repo.start(source), "", status, Vec::new())
     }
 
     /// Adds the finding that this database has no backups.
     #[must_use]
-    pub fn without_backups(mut self, unprotected: &UnprotectedDatabase) -> Self {
+    pub(crate) fn without_backups(mut self, unprotected: &UnprotectedDatabase) -> Self {
         let location = self.place.clone();
         let finding =
             Finding::new("NoBackups", Severity::Warning, location, &unprotected.message());
@@ -197,7 +197,7 @@ impl ReportEntry {
 impl Finding {
     /// Creates a finding that is not a policy violation.
     #[must_use]
-    pub fn new(
+    pub(crate) fn new(
         reason: &'static str,
         severity: Severity,
         location: FileLocation,

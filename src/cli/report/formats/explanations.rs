@@ -102,7 +102,7 @@ pub(crate) fn other_reasons() -> impl Iterator<Item = (&'static str, &'static st
 
 /// Documentation of a reason: what it means, why it is checked and how to fix it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Explanation {
+pub(crate) struct Explanation {
     /// Documentation page, with an anchor if there is one.
     page: String,
     /// Markdown text, with links relative to `docs/reference`.
@@ -111,7 +111,7 @@ pub struct Explanation {
 
 /// Returns the explanation of a reason, or `None` if the reason is unknown.
 #[must_use]
-pub fn explanation(reason: &str) -> Option<Explanation> {
+pub(crate) fn explanation(reason: &str) -> Option<Explanation> {
     let other = OTHER_REASONS.iter().find(|(name, ..)| *name == reason);
     if let Some((_, page, text)) = other {
         let page = (*page).to_owned();
@@ -134,14 +134,14 @@ pub fn explanation(reason: &str) -> Option<Explanation> {
 impl Explanation {
     /// Returns the one-sentence summary.
     #[must_use]
-    pub fn summary(&self) -> String {
+    pub(crate) fn summary(&self) -> String {
         let text = self.plain();
         text.split("\n\n").next().unwrap_or_default().to_owned()
     }
 
     /// Returns the full explanation as plain text.
     #[must_use]
-    pub fn plain(&self) -> String {
+    pub(crate) fn plain(&self) -> String {
         let text = resolve_links(self.text, None).replace(['*', '`'], "");
         let paragraphs = text.split("\n\n").map(|it| it.replace('\n', " "));
         paragraphs.collect::<Vec<_>>().join("\n\n")
@@ -150,13 +150,13 @@ impl Explanation {
     /// Returns the full explanation as Markdown. Links are kept only if the base URL `docs` is
     /// given.
     #[must_use]
-    pub fn markdown(&self, docs: Option<&str>) -> String {
+    pub(crate) fn markdown(&self, docs: Option<&str>) -> String {
         resolve_links(self.text, docs)
     }
 
     /// Returns the URL of the explanation under the base URL `docs`.
     #[must_use]
-    pub fn link(&self, docs: &str) -> String {
+    pub(crate) fn link(&self, docs: &str) -> String {
         format!("{docs}/{}", self.page)
     }
 }

@@ -7,26 +7,26 @@ use crate::cli::inputs::location::SourceLocation;
 
 /// A location in a file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct FileLocation {
+pub(crate) struct FileLocation {
     /// Path relative to the repository root, with `/` as separator. A file outside the repository
     /// keeps the path it was given with.
-    pub file: String,
+    pub(crate) file: String,
     /// 1-based line; 1 if unknown.
-    pub line: usize,
+    pub(crate) line: usize,
     /// 1-based column in characters; 1 if unknown.
-    pub column: usize,
+    pub(crate) column: usize,
 }
 
 /// Base directory of reported paths: the repository root, or else the working directory.
 #[derive(Debug, Clone, Default)]
-pub struct RepoRoot {
+pub(crate) struct RepoRoot {
     root: Option<PathBuf>,
 }
 
 impl RepoRoot {
     /// Finds the repository that contains the working directory.
     #[must_use]
-    pub fn discover() -> Self {
+    pub(crate) fn discover() -> Self {
         let cwd = std::env::current_dir().and_then(|it| it.canonicalize());
         let root = cwd.ok().map(|cwd| {
             let mut dirs = cwd.ancestors();
@@ -38,7 +38,7 @@ impl RepoRoot {
 
     /// Returns the location of a position in `file`, which is a path as the user gave it.
     #[must_use]
-    pub fn locate(&self, file: &str, Position { line, column }: Position) -> FileLocation {
+    pub(crate) fn locate(&self, file: &str, Position { line, column }: Position) -> FileLocation {
         FileLocation {
             file: self.relative_path(file).unwrap_or_else(|| file.to_owned()),
             line: line.max(1),
@@ -49,7 +49,7 @@ impl RepoRoot {
     /// Returns the location at which an object starts. Objects from a live cluster have no file and
     /// are reported as `-`, like standard input.
     #[must_use]
-    pub fn start(&self, SourceLocation { file, line }: &SourceLocation) -> FileLocation {
+    pub(crate) fn start(&self, SourceLocation { file, line }: &SourceLocation) -> FileLocation {
         let file = if file.is_empty() { "-" } else { file.as_str() };
         self.locate(file, Position { line: *line, column: 1 })
     }

@@ -135,7 +135,7 @@ fn details(entry: &ReportEntry) -> String {
 /// Character references do not work inside a fence, so the text is left as is, except that CI
 /// runner commands are neutralized.
 #[must_use]
-pub fn fenced(language: &str, text: &str) -> String {
+pub(crate) fn fenced(language: &str, text: &str) -> String {
     let text = escape_ci_commands(text);
     let runs = text.split(|c: char| c != '`').map(str::len);
     let fence = "`".repeat(runs.max().unwrap_or(0).max(2) + 1);
@@ -145,14 +145,14 @@ pub fn fenced(language: &str, text: &str) -> String {
 /// Formats an untrusted name as inline code, where `@` mentions no user and numbers are not
 /// autolinked.
 #[must_use]
-pub fn code(text: &str) -> String {
+pub(crate) fn code(text: &str) -> String {
     format!("<code>{}</code>", escape(text))
 }
 
 /// Escapes `text` for a table cell, a line or HTML. Every character that could be markup is written
 /// as a numeric character reference.
 #[must_use]
-pub fn escape(text: &str) -> String {
+pub(crate) fn escape(text: &str) -> String {
     escape_all(&truncate(&escape_invisible(text), MAX_CELL_LENGTH))
 }
 
@@ -173,7 +173,7 @@ pub(crate) fn escape_all(text: &str) -> String {
 
 /// Truncates `text` to `max_length` characters, and appends an ellipsis if anything was cut.
 #[must_use]
-pub fn truncate(text: &str, max_length: usize) -> String {
+pub(crate) fn truncate(text: &str, max_length: usize) -> String {
     match text.char_indices().nth(max_length) {
         Some((end, _)) => format!("{}…", text.get(..end).unwrap_or_default()),
         None => text.to_owned(),

@@ -4,13 +4,13 @@
 //! all formats report the same things. Findings contain names and messages, never whole objects.
 
 pub(crate) mod arguments;
-pub mod entry;
-pub mod explanations;
+pub(crate) mod entry;
+pub(crate) mod explanations;
 mod github;
 mod gitlab;
 pub(crate) mod junit;
-pub mod markdown;
-pub mod location;
+pub(crate) mod markdown;
+pub(crate) mod location;
 mod sarif;
 
 use std::collections::BTreeMap;
@@ -19,14 +19,14 @@ use std::io::{self, Write};
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
-pub use crate::base::object::escape_invisible;
+pub(crate) use crate::base::object::escape_invisible;
 use crate::base::stable_hash::stable_hash;
 use crate::cli::terminal::Format;
-pub use entry::{EntryStatus, Finding, ReportEntry, Severity};
+pub(crate) use entry::{EntryStatus, Finding, ReportEntry, Severity};
 
 /// Output format for a CI system.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum CiFormat {
+pub(crate) enum CiFormat {
     /// SARIF 2.1.0, for code scanning.
     Sarif,
     /// JUnit XML, for test reports.
@@ -41,7 +41,7 @@ pub enum CiFormat {
 
 /// Value of `--format` for commands that support the CI formats.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum ReportFormat {
+pub(crate) enum ReportFormat {
     /// Text or JSON.
     Plain(Format),
     /// A format for a CI system.
@@ -77,17 +77,17 @@ impl ValueEnum for ReportFormat {
 
 /// Results of one command invocation.
 #[derive(Debug, Default)]
-pub struct Findings {
+pub(crate) struct Findings {
     /// The command, such as `firebreak check`.
-    pub command: &'static str,
+    pub(crate) command: &'static str,
     /// One entry for each object and each unreadable input, sorted by file and line.
-    pub entries: Vec<ReportEntry>,
+    pub(crate) entries: Vec<ReportEntry>,
     /// One-line summary with the count of each outcome.
-    pub counts: String,
+    pub(crate) counts: String,
     /// Notes about the invocation as a whole, one per line.
-    pub remarks: Vec<String>,
+    pub(crate) remarks: Vec<String>,
     /// Base URL of the `docs` directory, without a trailing slash.
-    pub docs: Option<String>,
+    pub(crate) docs: Option<String>,
 }
 
 /// A finding with its entry and a unique fingerprint.
@@ -104,7 +104,7 @@ impl Findings {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub fn write(&self, out: &mut dyn Write, form: CiFormat) -> io::Result<()> {
+    pub(crate) fn write(&self, out: &mut dyn Write, form: CiFormat) -> io::Result<()> {
         let text = match form {
             CiFormat::Sarif => sarif::render(self),
             CiFormat::Junit => junit::render(self),

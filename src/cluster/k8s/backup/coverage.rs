@@ -19,7 +19,7 @@ const LOOKUP_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// Whether a database has backups.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum BackupCoverage {
+pub(crate) enum BackupCoverage {
     /// The database has backups.
     Yes,
     /// The database has no backups, for this reason.
@@ -71,7 +71,7 @@ pub(crate) fn coverage_of(
 
 /// Returns every database that supports backup injection, and whether it has backups. Returns
 /// `None` if BackupDefaults are unavailable or a lookup failed.
-pub async fn backup_coverage(
+pub(crate) async fn backup_coverage(
     injector: &Injector,
     cache: &BackupCache,
 ) -> Option<Vec<(Object, BackupCoverage)>> {

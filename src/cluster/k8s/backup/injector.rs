@@ -45,7 +45,7 @@ impl Injector {
 
     /// Creates an injector that queries `source`.
     #[must_use]
-    pub fn with_source(source: Box<dyn QuerySource>, accounts: &Accounts) -> Self {
+    pub(crate) fn with_source(source: Box<dyn QuerySource>, accounts: &Accounts) -> Self {
         let named = |name: &str| format!("system:serviceaccount:*:{name}");
         let builtin = OPERATORS.iter().map(|name| named(name));
         let added = accounts.operators.iter();
@@ -142,7 +142,7 @@ impl Injector {
 
     /// Calls `evaluate` with the context of an object, and repeats it until no lookup is missing.
     /// Uses the longer timeout, for callers outside admission.
-    pub async fn with_context<T>(
+    pub(crate) async fn with_context<T>(
         &self,
         object: &ObjectRef,
         cache: &BackupCache,

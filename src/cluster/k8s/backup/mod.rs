@@ -11,7 +11,7 @@ mod lookup;
 pub(crate) mod injector;
 pub(crate) mod coverage;
 
-pub use coverage::{BackupCoverage, backup_coverage};
+pub(crate) use coverage::{BackupCoverage, backup_coverage};
 pub use injector::Injector;
 pub(crate) use lookup::RawClient;
-pub use queries::{BackupQuery, QueryFuture, QueryResult, QuerySource};
+pub(crate) use queries::{BackupQuery, QueryFuture, QueryResult, QuerySource};

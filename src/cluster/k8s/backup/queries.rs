@@ -12,7 +12,7 @@ use crate::cluster::k8s::backup_cache::BackupCache;
 
 /// A lookup in the API server.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub enum BackupQuery {
+pub(crate) enum BackupQuery {
     /// A namespace, by name.
     Namespace(String),
     /// The Services of plugins, in all namespaces.
@@ -25,7 +25,7 @@ pub enum BackupQuery {
 
 /// Result of a query.
 #[derive(Debug, Clone)]
-pub enum QueryResult {
+pub(crate) enum QueryResult {
     /// The matching objects.
     Objects(Vec<Object>),
     /// Existence and keys of a Secret.
@@ -37,10 +37,10 @@ pub enum QueryResult {
 }
 
 /// Future of a query result.
-pub type QueryFuture<'a> = BoxFuture<'a, QueryResult>;
+pub(crate) type QueryFuture<'a> = BoxFuture<'a, QueryResult>;
 
 /// Runs queries.
-pub trait QuerySource: Send + Sync {
+pub(crate) trait QuerySource: Send + Sync {
     /// Runs a query. The result is `Unknown` if it fails.
     fn answer<'a>(&'a self, query: &'a BackupQuery) -> QueryFuture<'a>;
 }

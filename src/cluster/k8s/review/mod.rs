@@ -3,11 +3,12 @@
 mod response;
 mod uid;
 
-pub use response::{
-    ReviewResponse, allow_unparsed, deny_unparsed, injection_response, patch, verdict_response,
+pub use response::verdict_response;
+pub(crate) use response::{
+    ReviewResponse, allow_unparsed, deny_unparsed, injection_response, patch,
 };
 pub(crate) use response::{annotations_response, patch_response};
-pub use uid::uid;
+pub(crate) use uid::uid;
 
 use std::collections::BTreeMap;
 

@@ -61,7 +61,7 @@ pub fn verdict_response(uid: String, verdict: &Verdict) -> ReviewResponse {
 ///
 /// # Errors
 /// Fails if the patch cannot be serialized.
-pub fn injection_response(
+pub(crate) fn injection_response(
     uid: String,
     injection: &Injection,
 ) -> serde_json::Result<ReviewResponse> {
@@ -111,7 +111,7 @@ pub(crate) fn patch_response(uid: String, patch: &Patch, warning: String) -> Rev
 /// Returns the mutating webhook's response to a review of which only the UID can be parsed. It
 /// allows the request unchanged.
 #[must_use]
-pub fn allow_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
+pub(crate) fn allow_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
     ReviewResponse::new(AdmissionResponse {
         uid,
         allowed: true,
@@ -124,7 +124,7 @@ pub fn allow_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
 /// denies the request, whose effect is unknown. An HTTP error would count as a webhook failure, and
 /// a webhook that fails open would admit the request.
 #[must_use]
-pub fn deny_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
+pub(crate) fn deny_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
     let message = format!("firebreak denies requests that it cannot parse: {problem}");
     ReviewResponse::new(AdmissionResponse {
         uid,
@@ -142,7 +142,7 @@ pub fn deny_unparsed(uid: String, problem: &ReviewError) -> ReviewResponse {
 
 /// Decodes the patch of a serialized response. Returns `None` if it is missing or invalid.
 #[must_use]
-pub fn patch(review: &Value) -> Option<Patch> {
+pub(crate) fn patch(review: &Value) -> Option<Patch> {
     let text = review.pointer("/response/patch")?.as_str()?;
     serde_json::from_slice(&STANDARD.decode(text).ok()?).ok()
 }

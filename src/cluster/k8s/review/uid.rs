@@ -9,7 +9,7 @@ use serde::de::{DeserializeSeed, Deserializer, IgnoredAny, MapAccess, Visitor};
 /// Returns the UID of a review that is otherwise invalid. The API server writes it before the
 /// objects, so the start of the body is enough.
 #[must_use]
-pub fn uid(body: &[u8]) -> Option<String> {
+pub(crate) fn uid(body: &[u8]) -> Option<String> {
     let mut found = None;
     let seeker = PathSeeker { path: &["request", "uid"], found: &mut found };
     // Ignore errors: the rest of the body may be invalid or missing.

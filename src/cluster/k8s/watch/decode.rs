@@ -27,11 +27,11 @@ impl From<serde_json::Error> for DecodeError {
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct Status {
     /// HTTP status code.
-    pub code: u16,
+    pub(crate) code: u16,
     /// Human-readable description.
-    pub message: String,
+    pub(crate) message: String,
     /// Additional details.
-    pub details: Option<StatusDetails>,
+    pub(crate) details: Option<StatusDetails>,
 }
 
 /// The `details` of a `Status`.
@@ -39,7 +39,7 @@ pub(super) struct Status {
 #[serde(rename_all = "camelCase", default)]
 pub(super) struct StatusDetails {
     /// Seconds to wait before retrying.
-    pub retry_after_seconds: u64,
+    pub(crate) retry_after_seconds: u64,
 }
 
 /// A watch event.
@@ -59,9 +59,9 @@ pub(super) enum Event {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct ListMetadata {
     /// The `resourceVersion` from which to start a watch.
-    pub version: String,
+    pub(crate) version: String,
     /// The `continue` token. Empty on the last page.
-    pub next: String,
+    pub(crate) next: String,
 }
 
 #[derive(Deserialize)]

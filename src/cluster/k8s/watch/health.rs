@@ -29,13 +29,13 @@ pub enum WatchState {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WatchStatus {
     /// API group, empty for the core group.
-    pub group: String,
+    pub(crate) group: String,
     /// Kind.
     pub kind: String,
     /// Number of cached objects.
     pub objects: usize,
     /// Time since the last list, event or bookmark. `None` before the first.
-    pub seen: Option<Duration>,
+    pub(crate) seen: Option<Duration>,
     /// State of the watch.
     pub state: WatchState,
 }

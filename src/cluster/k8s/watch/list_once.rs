@@ -27,7 +27,7 @@ const RETRY_DELAY: Duration = Duration::from_secs(1);
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ListedKind<T> {
     /// The kind.
-    pub served: ServedKind,
+    pub(crate) served: ServedKind,
     /// The collected objects, or the reason why the kind cannot be listed.
     pub objects: Result<T, String>,
 }

@@ -22,7 +22,7 @@ mod namespaced;
 
 pub use cache::policies;
 pub use health::{WatchState, WatchStatus};
-pub use list_once::ListedKind;
+pub(crate) use list_once::ListedKind;
 pub use list_once::read;
 pub(crate) use mirror::{Mirror, Objects};
 pub(crate) use namespaced::{TEAM_RESOURCES, namespaced_client};
@@ -51,7 +51,7 @@ use kinds::WatchManager;
 use list_watch::WatchContext;
 
 /// Default maximum age of the cache.
-pub const DEFAULT_STALENESS: Duration = Duration::from_mins(2);
+pub(crate) const DEFAULT_STALENESS: Duration = Duration::from_mins(2);
 
 /// Maximum number of kinds that are listed concurrently.
 const MAX_CONCURRENT_LISTS: usize = 4;
@@ -191,7 +191,7 @@ impl Watch {
 
     /// Returns the age of the stalest watch.
     #[must_use]
-    pub fn staleness(&self) -> Option<Duration> {
+    pub(crate) fn staleness(&self) -> Option<Duration> {
         self.registry.oldest(|_| ()).map(|(age, ())| age)
     }
 

@@ -6,23 +6,23 @@ use crate::base::object;
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ServedKind {
     /// API group, empty for the core group.
-    pub group: String,
+    pub(crate) group: String,
     /// API version without the group.
-    pub version: String,
+    pub(crate) version: String,
     /// Kind.
     pub kind: String,
     /// Plural resource name.
-    pub plural: String,
+    pub(crate) plural: String,
     /// Whether it can be listed and watched.
-    pub watchable: bool,
+    pub(crate) watchable: bool,
     /// Whether only metadata is requested.
-    pub names_only: bool,
+    pub(crate) names_only: bool,
 }
 
 impl ServedKind {
     /// Creates a kind that can be listed and watched.
     #[must_use]
-    pub fn named(group: &str, version: &str, kind: &str, plural: &str) -> Self {
+    pub(crate) fn named(group: &str, version: &str, kind: &str, plural: &str) -> Self {
         Self {
             group: group.to_owned(),
             version: version.to_owned(),
@@ -41,7 +41,7 @@ impl ServedKind {
 
     /// Returns the `apiVersion` of its objects.
     #[must_use]
-    pub fn api_version(&self) -> String {
+    pub(crate) fn api_version(&self) -> String {
         object::api_version(&self.group, &self.version)
     }
 
@@ -62,7 +62,7 @@ impl ServedKind {
 
     /// Returns the qualified resource name, such as `poddisruptionbudgets.policy`.
     #[must_use]
-    pub fn resource(&self) -> String {
+    pub(crate) fn resource(&self) -> String {
         if self.group.is_empty() {
             self.plural.clone()
         } else {

@@ -15,7 +15,7 @@ use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::guard::ledger::Ledger;
 
 /// Families that this module computes. Each reconcile pass replaces all their series.
-pub const FAMILIES: &[Family] = &[
+pub(crate) const FAMILIES: &[Family] = &[
     Family::Phase,
     Family::FaultEnd,
     Family::Watched,
@@ -123,7 +123,7 @@ pub struct RunGaugeInput<'a> {
 impl RunGaugeInput<'_> {
     /// Returns the labels of the run's experiment.
     #[must_use]
-    pub fn labels(&self) -> ExperimentLabels {
+    pub(crate) fn labels(&self) -> ExperimentLabels {
         ExperimentLabels::new(self.namespace, &self.spec.experiment, self.spec.frozen.as_deref())
     }
 }
@@ -188,7 +188,7 @@ pub fn emergency_stop_gauges(created: Option<&[Timestamp]>) -> Vec<Sample> {
 
 /// Counts reservations by subject and state.
 #[must_use]
-pub fn reservation_gauges<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample> {
+pub(crate) fn reservation_gauges<'a>(ledgers: impl Iterator<Item = &'a Ledger>) -> Vec<Sample> {
     let mut counts: BTreeMap<(&str, String), u32> = BTreeMap::new();
     for ledger in ledgers {
         for it in &ledger.reservations {

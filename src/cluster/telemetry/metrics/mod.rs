@@ -18,7 +18,7 @@ mod text;
 mod labels;
 
 pub use labels::ExperimentLabels;
-pub use review::{record_backup_injection, record_verdict};
+pub(crate) use review::{record_backup_injection, record_verdict};
 pub use text::ExpositionFormat;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,7 +34,7 @@ use table::MetricKind;
 pub use table::{FAMILIES, Family};
 
 /// Maximum number of series per family.
-pub const MAX_SERIES: usize = 500;
+pub(crate) const MAX_SERIES: usize = 500;
 
 /// Time for which the series of a deleted experiment are retained, so that their final values are
 /// scraped.
@@ -89,7 +89,7 @@ impl Default for Metrics {
 
 impl Metrics {
     /// Increments a counter.
-    pub fn count(&self, family: Family, labels: &[&str]) {
+    pub(crate) fn count(&self, family: Family, labels: &[&str]) {
         self.series(family).record(labels, 1.0, None);
     }
 
@@ -99,7 +99,7 @@ impl Metrics {
     }
 
     /// Records a duration in a histogram.
-    pub fn observe(&self, family: Family, labels: &[&str], elapsed: Duration) {
+    pub(crate) fn observe(&self, family: Family, labels: &[&str], elapsed: Duration) {
         self.observe_traced(family, labels, elapsed, None);
     }
 
@@ -123,7 +123,7 @@ impl Metrics {
     }
 
     /// Atomically replaces all series of `families` with `samples`.
-    pub fn replace(&self, families: &[Family], samples: &[Sample]) {
+    pub(crate) fn replace(&self, families: &[Family], samples: &[Sample]) {
         let _guard = self.lock_updates();
         for family in families {
             self.series(*family).clear();
@@ -132,7 +132,7 @@ impl Metrics {
     }
 
     /// Atomically replaces the series of a family by one with the value 1 for each set of labels.
-    pub fn replace_with_ones(&self, family: Family, label_sets: &[Vec<String>]) {
+    pub(crate) fn replace_with_ones(&self, family: Family, label_sets: &[Vec<String>]) {
         let _guard = self.lock_updates();
         let series = self.series(family);
         series.clear();
@@ -142,12 +142,12 @@ impl Metrics {
     }
 
     /// Removes the series of a family for which `should_keep` returns false.
-    pub fn retain(&self, family: Family, should_keep: impl FnMut(&[String]) -> bool) {
+    pub(crate) fn retain(&self, family: Family, should_keep: impl FnMut(&[String]) -> bool) {
         self.series(family).retain(should_keep);
     }
 
     /// Clears the leader-only gauges, which the new leader reports from now on.
-    pub fn clear_leader_gauges(&self) {
+    pub(crate) fn clear_leader_gauges(&self) {
         let _guard = self.lock_updates();
         for series in &self.series {
             if series.info.kind == MetricKind::ByLeader {
@@ -159,7 +159,7 @@ impl Metrics {
     /// Retains the series of the `existing` experiments, given by namespace and name. Other
     /// experiments' series are removed after a delay, so that short-lived names do not exhaust the
     /// series limit.
-    pub fn retain_experiments(&self, existing: &BTreeSet<(String, String)>) {
+    pub(crate) fn retain_experiments(&self, existing: &BTreeSet<(String, String)>) {
         let now = Instant::now();
         let mut deleted = self.deleted.lock().unwrap_or_else(PoisonError::into_inner);
         deleted.retain(|it, _| !existing.contains(it));

@@ -25,7 +25,7 @@ pub struct ProbeTraffic {
     /// Number of acknowledged rows that are missing.
     pub lost: u64,
     /// Size of the lost rows, in bytes.
-    pub lost_bytes: u64,
+    pub(crate) lost_bytes: u64,
     /// Number of duplicated rows.
     pub doubled: u64,
     /// Number of rows that exist but were never acknowledged.
@@ -40,7 +40,7 @@ const PER_RUN_FAMILIES: [Family; 2] = [Family::ProbeSuccess, Family::ProbeLatenc
 
 /// Builds samples from the current result of each probe and the traffic since the previous report.
 #[must_use]
-pub fn probe_samples(
+pub(crate) fn probe_samples(
     experiment: &ExperimentLabels,
     run: &str,
     results: &[ProbeResult],
@@ -64,7 +64,7 @@ pub fn probe_samples(
 
 impl Metrics {
     /// Records the probe metrics of a run, and removes the series of its probes that have stopped.
-    pub fn record_probes(
+    pub(crate) fn record_probes(
         &self,
         run_ref: (&ExperimentLabels, &str),
         results: &[ProbeResult],
@@ -83,7 +83,7 @@ impl Metrics {
     }
 
     /// Removes the probe series of all runs for which `is_open(namespace, name)` is false.
-    pub fn retain_runs(&self, is_open: impl Fn(&str, &str) -> bool) {
+    pub(crate) fn retain_runs(&self, is_open: impl Fn(&str, &str) -> bool) {
         for family in PER_RUN_FAMILIES {
             self.retain(family, |labels| match labels {
                 [namespace, _, _, _, run, ..] => is_open(namespace, run),

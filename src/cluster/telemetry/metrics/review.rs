@@ -9,7 +9,7 @@ use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Violation};
 
 /// Records a verdict and its latency.
-pub fn record_verdict(
+pub(crate) fn record_verdict(
     request: &Request,
     verdict: &Verdict,
     elapsed: Duration,
@@ -45,7 +45,7 @@ fn enforcement_label(violation: &Violation) -> &'static str {
 }
 
 /// Records the outcome and latency of applying backup defaults to a database.
-pub fn record_backup_injection(
+pub(crate) fn record_backup_injection(
     request: &Request,
     injection: &Injection,
     elapsed: Duration,

@@ -63,7 +63,7 @@ pub fn change_samples(change: &RunStatusChange<'_>) -> Vec<Sample> {
 
 /// Returns the tick counts for a status change of `experiment`, given by namespace and name.
 #[must_use]
-pub fn tick_samples(
+pub(crate) fn tick_samples(
     experiment: (&str, &str),
     before: &SanctionedExperimentStatus,
     after: &SanctionedExperimentStatus,

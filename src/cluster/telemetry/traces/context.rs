@@ -9,7 +9,7 @@ use opentelemetry_sdk::propagation::TraceContextPropagator;
 
 /// Parses a W3C `traceparent` header. Returns `None` if it is invalid.
 #[must_use]
-pub fn parse_traceparent(header: &str) -> Option<SpanContext> {
+pub(crate) fn parse_traceparent(header: &str) -> Option<SpanContext> {
     let headers = HashMap::from([("traceparent".to_owned(), header.to_owned())]);
     let context = TraceContextPropagator::new().extract_with_context(&Context::new(), &headers);
     context.has_active_span().then(|| context.span().span_context().clone())

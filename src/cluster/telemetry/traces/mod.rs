@@ -19,9 +19,10 @@ use opentelemetry_sdk::trace::{SpanData, SpanExporter as _};
 use tokio::sync::mpsc;
 use tokio::time::{sleep, timeout};
 
-pub use context::parse_traceparent;
-pub use opentelemetry::trace::SpanContext;
-pub use spans::{trace_injection, trace_run, trace_verdict};
+pub(crate) use context::parse_traceparent;
+pub(crate) use opentelemetry::trace::SpanContext;
+pub use spans::trace_run;
+pub(crate) use spans::{trace_injection, trace_verdict};
 
 use crate::cluster::k8s::Task;
 use crate::cluster::tls::http_client::HttpClient;
@@ -70,7 +71,7 @@ pub fn start(endpoint: &str) -> Task {
 
 /// Whether tracing is enabled.
 #[must_use]
-pub fn is_enabled() -> bool {
+pub(crate) fn is_enabled() -> bool {
     QUEUE.get().is_some()
 }
 

@@ -23,7 +23,7 @@ pub(super) type TracedRequest<'a> = (Option<SpanContext>, &'a str, &'a Request);
 
 /// Exports the span of a verdict. Returns the ID of its trace, if it is traced.
 #[must_use]
-pub fn trace_verdict(
+pub(crate) fn trace_verdict(
     traced: TracedRequest<'_>,
     verdict: &Verdict,
     elapsed: Duration,
@@ -42,7 +42,7 @@ pub fn trace_verdict(
 /// Exports the span of applying backup defaults to a database. Returns the ID of its trace, if it
 /// is traced.
 #[must_use]
-pub fn trace_injection(
+pub(crate) fn trace_injection(
     traced: TracedRequest<'_>,
     injection: &Injection,
     elapsed: Duration,

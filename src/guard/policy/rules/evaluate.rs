@@ -10,10 +10,10 @@ use crate::guard::policy::context::LimitContext;
 use crate::guard::policy::{Reason, Violation};
 
 /// Maximum number of steps for one rule, including the variables that it is the first to read.
-pub const MAX_STEPS_PER_RULE: u64 = 1_000_000;
+pub(crate) const MAX_STEPS_PER_RULE: u64 = 1_000_000;
 
 /// Maximum total number of steps for all rules of one policy.
-pub const MAX_STEPS_PER_POLICY: u64 = 10_000_000;
+pub(crate) const MAX_STEPS_PER_POLICY: u64 = 10_000_000;
 
 /// Maximum length of the result of a `messageExpression`, in bytes.
 const MAX_MESSAGE_BYTES: usize = 5 * 1024;

@@ -30,12 +30,12 @@ pub struct RuleInputs<'c> {
 }
 
 /// A value, or a phrase that explains why it is unknown.
-pub type MaybeKnown<T> = Result<T, String>;
+pub(crate) type MaybeKnown<T> = Result<T, String>;
 
 impl<'c> RuleInputs<'c> {
     /// Creates the inputs for a case.
     #[must_use]
-    pub fn of(case: &PolicyCase<'c>) -> Self {
+    pub(crate) fn of(case: &PolicyCase<'c>) -> Self {
         let experiment = Ok(case.experiment);
         let blast = Ok(case.blast);
         Self::for_request(case.request, case.inventory, case.now, experiment, blast)

@@ -15,8 +15,8 @@ mod shapes;
 mod names;
 
 pub use adhoc::{CompiledExpression, evaluate_expression};
-pub use evaluate::{MAX_STEPS_PER_POLICY, MAX_STEPS_PER_RULE};
-pub use inputs::{MaybeKnown, RuleInputs, VARIABLES};
+pub(crate) use inputs::MaybeKnown;
+pub use inputs::{RuleInputs, VARIABLES};
 pub use shapes::{SHAPES, environment};
 
 pub(super) use compile::CompiledRules;

@@ -95,19 +95,19 @@ impl ClusterCache {
     }
 
     /// Returns shared references to the full objects of a kind.
-    pub fn shared(&self, group: &str, kind: &str) -> impl Iterator<Item = Arc<Object>> {
+    pub(crate) fn shared(&self, group: &str, kind: &str) -> impl Iterator<Item = Arc<Object>> {
         self.store.all(group, kind).cloned()
     }
 
     /// Returns the reason if a served kind cannot be listed.
     #[must_use]
-    pub fn list_error(&self, group: &str, kind: &str) -> Option<&str> {
+    pub(crate) fn list_error(&self, group: &str, kind: &str) -> Option<&str> {
         self.unlistable.reason(group, kind)
     }
 
     /// Returns all full objects, sorted by kind, namespace and name. They include every object that
     /// may be chaos.
-    pub fn full_objects(&self) -> impl Iterator<Item = &Object> {
+    pub(crate) fn full_objects(&self) -> impl Iterator<Item = &Object> {
         self.store.full_objects().map(Arc::as_ref)
     }
 
@@ -127,7 +127,7 @@ impl ClusterCache {
     /// files are a rendered chart or hand-written, not a listing. They are then treated as
     /// manifests, because otherwise no fault could hit anything.
     #[must_use]
-    pub fn inventory_from_files(&self) -> Inventory {
+    pub(crate) fn inventory_from_files(&self) -> Inventory {
         if self.count("", "Pod") == 0 { self.inventory_from_manifests() } else { self.inventory() }
     }
 
@@ -151,7 +151,7 @@ impl ClusterCache {
     /// Builds an inventory that treats the objects as manifests: a workload without known pods gets
     /// the pods it would have, all healthy.
     #[must_use]
-    pub fn inventory_from_manifests(&self) -> Inventory {
+    pub(crate) fn inventory_from_manifests(&self) -> Inventory {
         self.build_inventory(Origin::Manifests)
     }
 

@@ -109,7 +109,10 @@ impl Inventory {
 
     /// Returns the inventory without the active experiments that match the predicate.
     #[must_use]
-    pub fn without_matching(&self, exclude: impl Fn(&ActiveExperiment) -> bool) -> Cow<'_, Self> {
+    pub(crate) fn without_matching(
+        &self,
+        exclude: impl Fn(&ActiveExperiment) -> bool,
+    ) -> Cow<'_, Self> {
         if !self.active().iter().any(&exclude) {
             return Cow::Borrowed(self);
         }

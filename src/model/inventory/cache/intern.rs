@@ -98,14 +98,14 @@ pub struct Labels(Arc<[(SharedStr, SharedStr)]>);
 impl Labels {
     /// Returns the value of a key.
     #[must_use]
-    pub fn get(&self, key: &str) -> Option<&str> {
+    pub(crate) fn get(&self, key: &str) -> Option<&str> {
         // There are few keys, and most differ in length, so this beats a binary search.
         self.0.iter().find(|(own, _)| own == key).map(|(_, value)| value.as_str())
     }
 
     /// Whether the key is present.
     #[must_use]
-    pub fn contains_key(&self, key: &str) -> bool {
+    pub(crate) fn contains_key(&self, key: &str) -> bool {
         self.get(key).is_some()
     }
 

@@ -36,14 +36,14 @@ struct TrimmedObject {
 #[derive(Debug, Clone, Copy)]
 pub struct TrimmedObjectRef<'e> {
     /// API group and kind.
-    pub kind: (&'e str, &'e str),
+    pub(crate) kind: (&'e str, &'e str),
     /// Namespace; empty for a cluster-scoped kind.
-    pub namespace: &'e str,
+    pub(crate) namespace: &'e str,
     /// Name.
-    pub name: &'e str,
+    pub(crate) name: &'e str,
     /// Whether it can affect verdicts in other namespaces, as live chaos, databases and backups
     /// can.
-    pub matters_everywhere: bool,
+    pub(crate) matters_everywhere: bool,
 }
 
 /// Trimmed copies of the objects that an inventory was built from.
@@ -77,7 +77,7 @@ impl TrimmedObjects {
 
     /// Returns the API group and kind of each listed kind that chaos objects refer to. For these
     /// kinds, an object that is absent does not exist.
-    pub fn listed(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
+    pub(crate) fn listed(&self) -> impl Iterator<Item = (&'static str, &'static str)> {
         let known = |(group, kind): &(&str, &str)| {
             let kind = ((*group).to_owned(), (*kind).to_owned());
             self.kinds.contains_key(&kind)
@@ -87,7 +87,7 @@ impl TrimmedObjects {
 
     /// Returns the kinds that cannot be listed, with the reasons.
     #[must_use]
-    pub fn unlistable(&self) -> &BTreeMap<(String, String), String> {
+    pub(crate) fn unlistable(&self) -> &BTreeMap<(String, String), String> {
         &self.unlistable
     }
 

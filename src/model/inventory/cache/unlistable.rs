@@ -143,7 +143,7 @@ impl Inventory {
 
     /// Returns the reason if PodDisruptionBudgets cannot be listed.
     #[must_use]
-    pub fn budgets_unavailable(&self) -> Option<&str> {
+    pub(crate) fn budgets_unavailable(&self) -> Option<&str> {
         self.resources.budgets_unavailable.as_deref()
     }
 }

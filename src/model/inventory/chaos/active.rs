@@ -30,9 +30,9 @@ pub struct PastExperiment {
     /// then unknown.
     pub was: ActiveExperiment,
     /// Time of the last injection.
-    pub struck: jiff::Timestamp,
+    pub(crate) struck: jiff::Timestamp,
     /// The schedule or workflow that it declares as its parent.
-    pub maker: Option<ObjectRef>,
+    pub(crate) maker: Option<ObjectRef>,
     pub(in crate::model::inventory) reached: OnceLock<Vec<GroupId>>,
 }
 
@@ -85,7 +85,7 @@ impl Inventory {
 
     /// Returns the workflow that a schedule is a step of, or else the argument itself.
     #[must_use]
-    pub fn root_parent<'a>(&'a self, parent: &'a ObjectRef) -> &'a ObjectRef {
+    pub(crate) fn root_parent<'a>(&'a self, parent: &'a ObjectRef) -> &'a ObjectRef {
         self.history.steps.get(parent).unwrap_or(parent)
     }
 }
@@ -94,7 +94,7 @@ impl PastExperiment {
     /// Returns the databases and workloads that it could reach. The first call computes them, and
     /// all verdicts on the same inventory share the result.
     #[must_use]
-    pub fn reached(&self, compute: impl FnOnce() -> Vec<GroupId>) -> &[GroupId] {
+    pub(crate) fn reached(&self, compute: impl FnOnce() -> Vec<GroupId>) -> &[GroupId] {
         self.reached.get_or_init(compute)
     }
 }

@@ -33,7 +33,7 @@ impl Inventory {
 
 /// Traffic direction, as seen from the pod that a policy selects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TrafficDirection {
+pub(crate) enum TrafficDirection {
     /// Incoming traffic.
     Ingress,
     /// Outgoing traffic.
@@ -42,14 +42,14 @@ pub enum TrafficDirection {
 
 /// The combined NetworkPolicies of one namespace. Traffic passes if any of them allows it.
 #[derive(Debug, Clone)]
-pub struct Traffic<'i> {
+pub(crate) struct Traffic<'i> {
     inventory: &'i Inventory,
     policies: Vec<&'i NetworkPolicy>,
 }
 
 impl<'i> Traffic<'i> {
     /// Combines policies, which must be in one namespace.
-    pub fn new(
+    pub(crate) fn new(
         inventory: &'i Inventory,
         policies: impl Iterator<Item = &'i NetworkPolicy>,
     ) -> Self {
@@ -59,7 +59,7 @@ impl<'i> Traffic<'i> {
     /// Returns the rules for a pod and direction, each with its policy. Returns `None` if no policy
     /// applies, so that all traffic is allowed. Policies do not apply to pods with `hostNetwork`.
     #[must_use]
-    pub fn rules(
+    pub(crate) fn rules(
         &self,
         direction: TrafficDirection,
         pod: PodId,
@@ -82,7 +82,7 @@ impl<'i> Traffic<'i> {
 
     /// Whether `from` may connect to this port of `to`, or to any port if it is unknown.
     #[must_use]
-    pub fn passes(&self, from: PodId, to: PodId, port: Option<&ContainerPort>) -> bool {
+    pub(crate) fn passes(&self, from: PodId, to: PodId, port: Option<&ContainerPort>) -> bool {
         self.allows(TrafficDirection::Egress, from, to, port)
             && self.allows(TrafficDirection::Ingress, from, to, port)
     }
@@ -108,7 +108,7 @@ impl<'i> Traffic<'i> {
 
     /// Whether a rule allows another pod on some port.
     #[must_use]
-    pub fn admits(&self, policy: &NetworkPolicy, rule: &Rule, other: PodId) -> bool {
+    pub(crate) fn admits(&self, policy: &NetworkPolicy, rule: &Rule, other: PodId) -> bool {
         let pod = self.inventory.pod(other);
         let admits = |peer: &Peer| match peer {
             Peer::Pods { namespaces, pods } => {
@@ -136,7 +136,7 @@ impl<'i> Traffic<'i> {
 
     /// Whether a peer selects any pod that satisfies the predicate. IP blocks select none.
     #[must_use]
-    pub fn selects_any(
+    pub(crate) fn selects_any(
         &self,
         policy: &NetworkPolicy,
         peer: &Peer,
@@ -167,7 +167,7 @@ impl<'i> Traffic<'i> {
 impl Rule {
     /// Whether the rule applies to this container port. An unknown port always matches.
     #[must_use]
-    pub fn matches_port(&self, port: Option<&ContainerPort>) -> bool {
+    pub(crate) fn matches_port(&self, port: Option<&ContainerPort>) -> bool {
         let Some(port) = port else {
             return true;
         };

@@ -61,7 +61,7 @@ fn inherited(engine: &str, field: &str) -> Option<&'static Value> {
 
 /// Returns all engines that are recognised without an operator.
 #[must_use]
-pub fn engines() -> Vec<&'static str> {
+pub(crate) fn engines() -> Vec<&'static str> {
     let named = entries().filter(|(_, it)| it["names"].is_array());
     let mut engines: Vec<&str> = named.map(|(name, _)| name).collect();
     engines.sort_unstable();

@@ -41,7 +41,7 @@ use crate::base::object::Object;
 use crate::model::inventory::backups::restore_job;
 use crate::operators::DatabaseOperator;
 pub(super) use container_summary::ContainerSummary;
-pub use engine::engines;
+pub(crate) use engine::engines;
 pub(crate) use engine::{EngineFacts, basename, by_image, chart_engine, default_ports};
 pub(super) use engine::{SENTINEL, by_name, engine_assumptions};
 pub(crate) use evidence::Evidence;
@@ -51,7 +51,7 @@ pub(crate) use replication::{CommitWait, Replication, SYNCHRONOUS, SoleWriter};
 pub(crate) use supported::parse_major_minor;
 pub(crate) use supported::{SupportedVersions, VersionSource};
 
-pub use role::ROLE_LABEL;
+pub(crate) use role::ROLE_LABEL;
 pub(super) use role::is_primary_label;
 
 /// Custom resource kind and supported versions of one operator.
@@ -62,9 +62,9 @@ pub struct FamilyKind {
     /// Kind.
     pub kind: &'static str,
     /// Supported API versions.
-    pub api: &'static [&'static str],
+    pub(crate) api: &'static [&'static str],
     /// Newest supported operator release, as major and minor version.
-    pub newest: (u32, u32),
+    pub(crate) newest: (u32, u32),
 }
 
 /// Returns the custom resource kinds of all supported operators.

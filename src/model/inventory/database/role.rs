@@ -6,7 +6,7 @@ use crate::model::inventory::PodId;
 use crate::model::inventory::cache::world::World;
 
 /// Annotation that names the primary's label, as `key=value`.
-pub const ROLE_LABEL: &str = "firebreak.dev/role-label";
+pub(crate) const ROLE_LABEL: &str = "firebreak.dev/role-label";
 /// Role label values that mean primary.
 const PRIMARY_VALUES: &[&str] = &["primary", "master", "leader"];
 

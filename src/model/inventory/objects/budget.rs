@@ -62,7 +62,7 @@ impl Inventory {
 
     /// Returns the index range of a namespace in [`Inventory::budgets`].
     #[must_use]
-    pub fn budgets_in(&self, namespace: &str) -> Range<usize> {
+    pub(crate) fn budgets_in(&self, namespace: &str) -> Range<usize> {
         let first = self.budget_starts()[self.sections.number_of(namespace)];
         let range = range_of(&self.contents_in(namespace).budgets, namespace);
         first + range.start..first + range.end

@@ -22,13 +22,13 @@ const KINDS: [Kind; 6] = [
 
 /// A workload or a database without pods.
 #[derive(Debug, Clone, PartialEq)]
-pub struct EmptyWorkload {
+pub(crate) struct EmptyWorkload {
     /// The group that its pods would belong to.
-    pub group: Group,
+    pub(crate) group: Group,
     /// Labels of its pod template, or `None` if unknown.
-    pub labels: Option<Labels>,
+    pub(crate) labels: Option<Labels>,
     /// Annotations of its pod template, if known.
-    pub annotations: Labels,
+    pub(crate) annotations: Labels,
 }
 
 impl EmptyWorkload {
@@ -126,7 +126,7 @@ pub(in crate::model::inventory) fn workloads(
 impl Inventory {
     /// Returns the workloads without pods. Databases without pods are in [`Inventory::groups`].
     #[must_use]
-    pub fn empty_workloads(&self) -> &[EmptyWorkload] {
+    pub(crate) fn empty_workloads(&self) -> &[EmptyWorkload] {
         self.joined.empty.get_or_init(|| {
             let mut all: Vec<EmptyWorkload> =
                 self.contents().flat_map(|contents| &contents.empty).cloned().collect();
@@ -139,14 +139,14 @@ impl Inventory {
 
     /// Returns the databases without members, as they will be when they resume.
     #[must_use]
-    pub fn paused_databases(&self) -> &[(GroupId, EmptyWorkload)] {
+    pub(crate) fn paused_databases(&self) -> &[(GroupId, EmptyWorkload)] {
         self.join(&self.joined.paused, |contents| &contents.paused)
     }
 
     /// Whether a selection could match future pods of a database or workload that has none now.
     /// Only namespaces and names are compared, because the future labels are unknown.
     #[must_use]
-    pub fn could_match(&self, selection: &Selection, group: &Group) -> bool {
+    pub(crate) fn could_match(&self, selection: &Selection, group: &Group) -> bool {
         let mut queries = selection.queries.iter();
         queries.any(|it| self.query_could_match(it, group))
     }
@@ -154,7 +154,7 @@ impl Inventory {
     /// Whether a selection will match a workload's pods once it has any, given its current
     /// template.
     #[must_use]
-    pub fn would_match(&self, selection: &Selection, workload: &EmptyWorkload) -> bool {
+    pub(crate) fn would_match(&self, selection: &Selection, workload: &EmptyWorkload) -> bool {
         let mut queries = selection.queries.iter();
         queries.any(|it| workload.matches(it) && self.query_could_match(it, &workload.group))
     }

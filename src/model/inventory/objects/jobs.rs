@@ -29,7 +29,7 @@ pub(in crate::model::inventory) fn chaos_cron_jobs(
 impl Inventory {
     /// Whether a Job with this name exists.
     #[must_use]
-    pub fn has_job(&self, namespace: &str, name: &str) -> bool {
+    pub(crate) fn has_job(&self, namespace: &str, name: &str) -> bool {
         let jobs = self.contents_in(namespace).jobs.get(namespace);
         jobs.is_some_and(|jobs| jobs.contains(name))
     }

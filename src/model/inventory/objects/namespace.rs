@@ -14,14 +14,14 @@ const NAME_LABEL: &str = "kubernetes.io/metadata.name";
 #[derive(Debug, Clone, PartialEq, Default)]
 pub struct Namespace {
     /// Labels, which always include `kubernetes.io/metadata.name`.
-    pub labels: BTreeMap<String, String>,
+    pub(crate) labels: BTreeMap<String, String>,
     /// Annotations.
-    pub annotations: BTreeMap<String, String>,
+    pub(crate) annotations: BTreeMap<String, String>,
     /// Whether the Namespace object is in the inventory. If only its pods are, its labels and
     /// annotations could be anything.
-    pub known: bool,
+    pub(crate) known: bool,
     /// The Namespace object as rules see it, if it is in the inventory.
-    pub object: Option<Box<Value>>,
+    pub(crate) object: Option<Box<Value>>,
 }
 
 /// Fields of `metadata` that rules can read.

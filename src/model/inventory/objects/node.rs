@@ -14,23 +14,23 @@ pub struct Node {
     /// is known.
     pub name: SharedStr,
     /// Labels.
-    pub labels: Labels,
+    pub(crate) labels: Labels,
     /// Value of `topology.kubernetes.io/zone`, or empty.
-    pub zone: SharedStr,
+    pub(crate) zone: SharedStr,
     /// `spec.providerID` in lower case: the provider's name for the machine.
-    pub machine: SharedStr,
+    pub(crate) machine: SharedStr,
     /// `status.allocatable.cpu`, as a quantity, or empty.
-    pub allocatable_cpu: SharedStr,
+    pub(crate) allocatable_cpu: SharedStr,
     /// `status.allocatable.memory`, as a quantity, or empty.
-    pub allocatable_memory: SharedStr,
+    pub(crate) allocatable_memory: SharedStr,
     /// Pods on this node, in ascending order. Assumed pods may run anywhere, so they are listed on
     /// every node.
     pub pods: Vec<PodId>,
     /// Whether the node is NotReady or has stopped reporting its status.
-    pub failing: bool,
+    pub(crate) failing: bool,
     /// Whether the Node object is in the inventory. If only its pods are, its labels could be
     /// anything.
-    pub known: bool,
+    pub(crate) known: bool,
 }
 
 /// The zone label and its deprecated predecessor.

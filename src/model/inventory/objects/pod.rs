@@ -27,21 +27,21 @@ pub struct PodFacts {
     /// Labels.
     pub labels: Labels,
     /// Annotations, except those matched by [`is_dropped_annotation`].
-    pub annotations: Labels,
+    pub(crate) annotations: Labels,
     /// `spec.serviceAccountName`.
     pub service_account: SharedStr,
     /// `spec.nodeName`, even if that node is not in the inventory.
     pub node_name: SharedStr,
     /// `status.phase`.
-    pub phase: SharedStr,
+    pub(crate) phase: SharedStr,
     /// Primary IP address.
-    pub ip: SharedStr,
+    pub(crate) ip: SharedStr,
     /// IP address of the other family, for a dual-stack pod.
-    pub second_ip: SharedStr,
+    pub(crate) second_ip: SharedStr,
     /// `status.nominatedNodeName`.
-    pub nominated_node: SharedStr,
+    pub(crate) nominated_node: SharedStr,
     /// The PersistentVolumeClaims it mounts.
-    pub claims: Arc<[SharedStr]>,
+    pub(crate) claims: Arc<[SharedStr]>,
     /// Whether it is assumed from a controller's template instead of observed.
     pub assumed: bool,
     pub(crate) created: Option<Timestamp>,
@@ -80,11 +80,11 @@ pub struct Pod {
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
 pub struct Owner {
     /// API group of the kind.
-    pub api_group: SharedStr,
+    pub(crate) api_group: SharedStr,
     /// Kind, as Kubernetes spells it.
     pub kind: SharedStr,
     /// Name.
-    pub name: SharedStr,
+    pub(crate) name: SharedStr,
 }
 
 impl Owner {
@@ -138,7 +138,7 @@ const DROPPED_ANNOTATIONS: &[&str] = &[
 
 /// Whether a pod annotation is not stored, so that its value is unknown.
 #[must_use]
-pub fn is_dropped_annotation(annotation: &str) -> bool {
+pub(crate) fn is_dropped_annotation(annotation: &str) -> bool {
     DROPPED_ANNOTATIONS.contains(&annotation)
 }
 
@@ -209,7 +209,7 @@ impl PodFacts {
 
     /// Returns an annotation's value, or an empty string.
     #[must_use]
-    pub fn annotation(&self, key: &str) -> &str {
+    pub(crate) fn annotation(&self, key: &str) -> &str {
         self.annotations.get(key).unwrap_or_default()
     }
 
@@ -342,7 +342,7 @@ impl Pod {
     /// Whether it has completed and is no longer a member. Selectors still match it. A server that
     /// exits cleanly has the phase `Succeeded` too, and is a member that is down until it is replaced.
     #[must_use]
-    pub fn is_finished(&self) -> bool {
+    pub(crate) fn is_finished(&self) -> bool {
         let is_of = |kind: &str| self.owner.as_ref().is_some_and(|owner| owner.kind == kind);
         let awaits_replacement =
             || self.restart_policy == "Always" && (self.terminating || is_of("StatefulSet"));

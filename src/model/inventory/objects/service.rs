@@ -167,7 +167,7 @@ impl Inventory {
 
     /// Whether any of these addresses resolves to the API server's in-cluster Service.
     #[must_use]
-    pub fn resolves_to_api_server(&self, addresses: &[String]) -> bool {
+    pub(crate) fn resolves_to_api_server(&self, addresses: &[String]) -> bool {
         let is_api_server =
             |it: &&Service| it.facts.name == "kubernetes" && it.facts.namespace == "default";
         let mut services = self.services();

@@ -14,17 +14,17 @@ use crate::model::inventory::database::ContainerSummary;
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct SharedPodSpec {
     /// `spec.schedulerName`.
-    pub scheduler: SharedStr,
+    pub(crate) scheduler: SharedStr,
     /// `spec.restartPolicy`.
-    pub restart_policy: SharedStr,
+    pub(crate) restart_policy: SharedStr,
     /// `spec.hostNetwork`.
     pub host_network: bool,
     /// `NoExecute` tolerations without a time limit.
-    pub tolerations: Vec<Toleration>,
+    pub(crate) tolerations: Vec<Toleration>,
     /// Names of the regular containers, in order.
     pub containers: Vec<SharedStr>,
     /// Declared container ports, except those of metrics exporters.
-    pub ports: Vec<ContainerPort>,
+    pub(crate) ports: Vec<ContainerPort>,
     /// Name of the first container whose memory neither its own limit nor the pod's bounds.
     pub(crate) unlimited_memory: Option<SharedStr>,
     /// Whether an `emptyDir` is named as a volume with data is.
@@ -66,13 +66,13 @@ impl RootFileSystem {
 
 /// A declared container port.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
-pub struct ContainerPort {
+pub(crate) struct ContainerPort {
     /// Port name, or empty.
-    pub name: SharedStr,
+    pub(crate) name: SharedStr,
     /// Port number.
-    pub number: u32,
+    pub(crate) number: u32,
     /// `TCP`, `UDP` or `SCTP`.
-    pub protocol: SharedStr,
+    pub(crate) protocol: SharedStr,
 }
 
 impl SharedPodSpec {

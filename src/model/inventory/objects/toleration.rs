@@ -7,7 +7,7 @@ use crate::chaos::{NO_EXECUTE, Taint};
 
 /// A toleration of `NoExecute` taints without a time limit. An absent key or value matches any.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Toleration {
+pub(crate) struct Toleration {
     key: Option<String>,
     value: Option<String>,
 }

@@ -123,7 +123,7 @@ pub(crate) struct ResourceKind {
 
 /// The facts about a database that only a profile provides.
 #[derive(Debug, Clone, PartialEq)]
-pub struct ProfileFacts {
+pub(crate) struct ProfileFacts {
     pub(crate) profile: std::sync::Arc<Profile>,
     /// Name from the `groupBy` labels. A database with one workload is shown under that workload's.
     pub(crate) name: String,

@@ -9,13 +9,10 @@ mod report;
 mod results;
 mod status;
 
-pub use crate::admit::audit::{
-    AuditContext, AuditVerdict, has_open_run, is_database, select_chaos,
-};
-pub use report::{
-    AuditReport, MAX_REPORTS, MAX_RESULTS, REPORT_APIS, ReportApi, limit_reports, report_name,
-};
-pub use results::{PolicyResult, ResultKind, backup_result, results};
+pub(crate) use crate::admit::audit::{AuditContext, has_open_run, is_database, select_chaos};
+pub(crate) use report::{AuditReport, limit_reports};
+pub use report::{REPORT_APIS, ReportApi, report_name};
+pub(crate) use results::{PolicyResult, ResultKind, backup_result, results};
 pub use status::AuditStatus;
 
 use std::collections::BTreeMap;
@@ -120,7 +117,7 @@ impl Auditor {
     }
 
     /// Audits and writes reports until cancelled.
-    pub async fn run(&self) {
+    pub(crate) async fn run(&self) {
         if self.interval.is_zero() {
             self.disable().await;
             return std::future::pending().await;

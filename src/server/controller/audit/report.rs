@@ -14,9 +14,9 @@ use crate::base::object::ObjectRef;
 use crate::run::pin::MANAGED_BY;
 
 /// Maximum number of reports.
-pub const MAX_REPORTS: usize = 500;
+pub(crate) const MAX_REPORTS: usize = 500;
 /// Maximum number of results in a report, not counting the one that reports how many were omitted.
-pub const MAX_RESULTS: usize = 50;
+pub(crate) const MAX_RESULTS: usize = 50;
 /// Maximum length of a message, in bytes.
 const MAX_MESSAGE_BYTES: usize = 1_000;
 /// Suffix of a truncated message.
@@ -64,7 +64,7 @@ impl ReportApi {
 
     /// Returns the kind and plural of the report for `subject`.
     #[must_use]
-    pub fn kind_of(&self, subject: &ObjectRef) -> (&'static str, &'static str) {
+    pub(crate) fn kind_of(&self, subject: &ObjectRef) -> (&'static str, &'static str) {
         let [namespaced, cluster_scoped] = self.kinds;
         if subject.namespace.is_empty() { cluster_scoped } else { namespaced }
     }
@@ -72,18 +72,18 @@ impl ReportApi {
 
 /// All audit results for one object.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct AuditReport {
+pub(crate) struct AuditReport {
     /// The audited object.
-    pub subject: ObjectRef,
+    pub(crate) subject: ObjectRef,
     /// UID of the object, which owns the report.
-    pub uid: String,
+    pub(crate) uid: String,
     /// Results, worst first.
-    pub results: Vec<PolicyResult>,
+    pub(crate) results: Vec<PolicyResult>,
 }
 
 /// Returns at most [`MAX_REPORTS`] non-empty reports, worst first, and the number omitted.
 #[must_use]
-pub fn limit_reports(mut reports: Vec<AuditReport>) -> (Vec<AuditReport>, usize) {
+pub(crate) fn limit_reports(mut reports: Vec<AuditReport>) -> (Vec<AuditReport>, usize) {
     reports.retain(|it| !it.results.is_empty());
     let worst = |it: &AuditReport| it.results.iter().map(|it| it.word).min();
     reports.sort_by(|a, b| (worst(a), &a.subject).cmp(&(worst(b), &b.subject)));
@@ -113,7 +113,7 @@ impl AuditReport {
 
     /// Renders the report as an object of the given API.
     #[must_use]
-    pub fn object(&self, report_api: &ReportApi, now: Timestamp) -> Value {
+    pub(crate) fn object(&self, report_api: &ReportApi, now: Timestamp) -> Value {
         let it = &self.subject;
         let (kind, _) = report_api.kind_of(it);
         let owner = json!({"apiVersion": it.api_version(), "kind": it.kind, "name": it.name, "uid": self.uid});

@@ -16,7 +16,7 @@ const EVALUATION_ERRORS: [Reason; 3] =
 
 /// Outcome of evaluating a policy for an object, ordered worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum ResultKind {
+pub(crate) enum ResultKind {
     /// The object would be denied.
     Fail,
     /// The object could not be judged.
@@ -31,28 +31,28 @@ pub enum ResultKind {
 
 /// Result of one policy for one object.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub struct PolicyResult {
+pub(crate) struct PolicyResult {
     /// Outcome of the evaluation.
-    pub word: ResultKind,
+    pub(crate) word: ResultKind,
     /// Name of the policy.
-    pub policy: String,
+    pub(crate) policy: String,
     /// The violated limit or rule. Empty if all are satisfied.
-    pub limit: String,
+    pub(crate) limit: String,
     /// Machine-readable reason. Empty for a pass.
-    pub reason: String,
+    pub(crate) reason: String,
     /// Human-readable message.
-    pub message: String,
+    pub(crate) message: String,
     /// The exemption that covers the violation, if any.
-    pub lifted_by: Option<String>,
+    pub(crate) lifted_by: Option<String>,
 }
 
 impl ResultKind {
     /// All outcomes, worst first.
-    pub const ALL: [Self; 5] = [Self::Fail, Self::Error, Self::Warn, Self::Skip, Self::Pass];
+    pub(crate) const ALL: [Self; 5] = [Self::Fail, Self::Error, Self::Warn, Self::Skip, Self::Pass];
 
     /// Returns the value used in reports.
     #[must_use]
-    pub fn name(self) -> &'static str {
+    pub(crate) fn name(self) -> &'static str {
         match self {
             Self::Fail => "fail",
             Self::Error => "error",
@@ -65,7 +65,7 @@ impl ResultKind {
 
 /// Converts a verdict to results, worst first. Empty if no policy applies to the object.
 #[must_use]
-pub fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
+pub(crate) fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
     let violations = &audited.verdict.violations;
     let violated: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
     let satisfied = audited.asked.iter().filter(|it| !violated.contains(it.as_str()));
@@ -86,7 +86,7 @@ pub fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
 
 /// Returns the result that reports whether a database has backups, and why not.
 #[must_use]
-pub fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
+pub(crate) fn backup_result(coverage: &BackupCoverage) -> PolicyResult {
     let (kind, reason, message) = match coverage {
         BackupCoverage::Yes => (ResultKind::Pass, "", "the database has backups".to_owned()),
         BackupCoverage::No(why) => {

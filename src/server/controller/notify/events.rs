@@ -116,8 +116,8 @@ impl Sources {
         let mut all: Vec<Notification> = runs.chain(experiments).flatten().collect();
         all.extend(self.stops.iter().map(|it| self.of_stop(it)));
         all.extend(self.announcements.iter().cloned());
-        all.extend(self.stale_backups(&route));
-        all.extend(self.of_exemptions(&route));
+        all.extend(self.stale_backups(route));
+        all.extend(self.of_exemptions(route));
         all.retain(|it| it.time.0 >= created && !it.is_expired(self.now) && selects(route, it));
         all.sort_by_key(|it| it.time);
         all

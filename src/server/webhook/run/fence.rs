@@ -45,7 +45,7 @@ enum FenceResult {
 impl Fence {
     /// Creates a fence for a firebreak installation in `namespace`.
     #[must_use]
-    pub fn new(client: Client, namespace: &str) -> Self {
+    pub(crate) fn new(client: Client, namespace: &str) -> Self {
         Self {
             client: DynamicClient::new(client),
             service_account: crate::admit::account(namespace),
@@ -58,7 +58,7 @@ impl Fence {
 
     /// Returns the verdict on the creation of an object that claims to belong to a run, or `None`
     /// if the request is to be judged normally.
-    pub async fn verdict(&self, request: &Request) -> Option<Verdict> {
+    pub(crate) async fn verdict(&self, request: &Request) -> Option<Verdict> {
         let is_firebreak = request.user.name == self.service_account;
         if is_firebreak && is_native_dry_run(request) {
             let reason = "dry run of a native fault that firebreak has already judged";

@@ -4,4 +4,4 @@ mod access;
 mod fence;
 
 pub(crate) use access::access_denial;
-pub use fence::Fence;
+pub(crate) use fence::Fence;

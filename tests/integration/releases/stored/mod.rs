@@ -39,7 +39,12 @@ fn add_leaves<'v>(pointer: &str, value: &'v Value, leaves: &mut BTreeMap<String,
                 add_leaves(&format!("{pointer}/{index}"), item, leaves);
             }
         }
-        _ => {
+        Value::Null
+        | Value::Bool(_)
+        | Value::Number(_)
+        | Value::String(_)
+        | Value::Array(_)
+        | Value::Object(_) => {
             leaves.insert(pointer.to_owned(), value);
         }
     }

@@ -152,7 +152,7 @@ fn violated_keywords(schema: &Value, value: &Value) -> Vec<String> {
         Value::String(text) => (json!(text.chars().count()), "minLength", "maxLength"),
         Value::Array(items) => (json!(items.len()), "minItems", "maxItems"),
         Value::Object(fields) => (json!(fields.len()), "minProperties", "maxProperties"),
-        _ => (value.clone(), "minimum", "maximum"),
+        Value::Null | Value::Bool(_) | Value::Number(_) => (value.clone(), "minimum", "maximum"),
     };
 
     let mut violated = Vec::new();

@@ -135,11 +135,11 @@ fn apply_database_event(simulation: &mut Simulation, tokens: &[&str]) -> bool {
         ["spec", "changed"] => simulation.generation += 1,
         ["backup", "fails"] => simulation.backup_fails = true,
         ["backup", "from", "yesterday"] => {
-            simulation.backup = Some(simulation.now - seconds(100_000))
+            simulation.backup = Some(simulation.now - seconds(100_000));
         }
         ["backup", "from", "today"] => simulation.backup = Some(simulation.now - seconds(10_000)),
         ["backup", "from", "tomorrow"] => {
-            simulation.backup = Some(simulation.now + seconds(100_000))
+            simulation.backup = Some(simulation.now + seconds(100_000));
         }
         ["primary", "unknown"] => simulation.primary_unknown = true,
         ["primary", "known"] => simulation.primary_unknown = false,
