@@ -10,10 +10,13 @@ pub(crate) fn shell_quote(text: &str) -> String {
         return text.to_owned();
     }
 
+    // Single quotes keep a JSON patch readable. `shlex` would escape each of its quotes if it has a backslash.
+    if !text.contains('\'') {
+        return format!("'{text}'");
+    }
+
     // Without the check for NUL, quoting cannot fail.
-    let quoted = Quoter::new().allow_nul(true).quote(text).unwrap_or_default();
-    // `shlex` leaves a word with `:`, `@` or `+` bare. Quotes show a reader where such a URL or name ends.
-    if quoted == text { format!("'{text}'") } else { quoted.into_owned() }
+    Quoter::new().allow_nul(true).quote(text).unwrap_or_default().into_owned()
 }
 
 #[cfg(test)]
@@ -28,6 +31,7 @@ mod tests {
             ("https://example.com", "'https://example.com'"),
             ("app=a b", "'app=a b'"),
             (r#"{"spec":{}}"#, r#"'{"spec":{}}'"#),
+            (r#"{"note":"\"a\""}"#, r#"'{"note":"\"a\""}'"#),
             ("$(id)", "'$(id)'"),
             ("it's", r#""it's""#),
         ] {

@@ -109,52 +109,29 @@ pub(crate) fn has_extension(path: &Path, extensions: &[&str]) -> bool {
     extension.is_some_and(|extension| extensions.contains(&extension))
 }
 
-/// Reads a file as text. It is UTF-8, unless a byte order mark says UTF-16.
+/// Turns the bytes of a user's file into text, as kubectl does. They are UTF-8, unless a byte order
+/// mark says UTF-16. The mark is not part of the text, and invalid bytes become U+FFFD.
+pub(crate) fn decode(bytes: &[u8]) -> String {
+    let (text, _encoding, _has_invalid_bytes) = encoding_rs::UTF_8.decode(bytes);
+    text.into_owned()
+}
+
+/// Fails if writing this text back to its file would lose the bytes that [`decode`] has replaced.
+pub(crate) fn ensure_rewritable(text: &str) -> anyhow::Result<()> {
+    if let Some(index) = text.lines().position(|line| line.contains(char::REPLACEMENT_CHARACTER)) {
+        anyhow::bail!(
+            "line {} is not valid UTF-8, so the file cannot be rewritten; save it as UTF-8",
+            index + 1
+        );
+    }
+    Ok(())
+}
+
+/// Reads a file as text.
 ///
 /// # Errors
-/// Fails if the file cannot be read, is too large, or is not valid text.
+/// Fails if the file cannot be read or is too large.
 pub(crate) fn read_file(path: &Path) -> Result<String, String> {
-    decode_file(path)?.into_valid()
-}
-
-/// Reads a file for a search, with U+FFFD in place of invalid bytes.
-///
-/// This is for callers that pass over a file that they cannot read. With [`read_file`], one wrong
-/// byte in a comment would hide a policy or a deployer from them.
-pub(crate) fn skim_file(path: &Path) -> Result<String, String> {
-    decode_file(path).map(|decoded| decoded.text)
-}
-
-/// The text of a file or a stream.
-pub(crate) struct Decoded {
-    /// The text, with U+FFFD in place of invalid bytes.
-    pub(crate) text: String,
-    /// The message that rejects the input, if it has invalid bytes.
-    pub(crate) error: Option<String>,
-}
-
-impl Decoded {
-    /// Returns the text, unless the input had invalid bytes.
-    pub(crate) fn into_valid(self) -> Result<String, String> {
-        self.error.map_or(Ok(self.text), Err)
-    }
-}
-
-/// Turns the bytes of a user's file into text. They are UTF-8, unless a byte order mark says
-/// UTF-16. The mark is not part of the text.
-pub(crate) fn decode(bytes: &[u8]) -> Decoded {
-    let (text, encoding, has_invalid_bytes) = encoding_rs::UTF_8.decode(bytes);
-
-    let error = has_invalid_bytes.then(|| {
-        let valid_start = text.split(char::REPLACEMENT_CHARACTER).next().unwrap_or_default();
-        let line = valid_start.matches('\n').count() + 1;
-        format!("line {line} is not valid {}; save the file as UTF-8", encoding.name())
-    });
-    Decoded { text: text.into_owned(), error }
-}
-
-/// Reads and decodes a file.
-pub(super) fn decode_file(path: &Path) -> Result<Decoded, String> {
     let file = fs::File::open(path).map_err(|error| error.to_string())?;
     let size = file.metadata().ok().filter(fs::Metadata::is_file).map_or(0, |it| it.len());
     if size > MAX_FILE_BYTES {
@@ -162,15 +139,15 @@ pub(super) fn decode_file(path: &Path) -> Result<Decoded, String> {
     }
     // Stopping at a known size saves the read that finds the end, which counts for thousands of small files.
     let known_end = if size == 0 { u64::MAX } else { size };
-    decode_bounded(file.take(known_end), usize::try_from(size).unwrap_or_default())
+    read_bounded(file.take(known_end), usize::try_from(size).unwrap_or_default())
 }
 
-/// Reads and decodes a stream.
-pub(super) fn decode_stream(stream: impl Read) -> Result<Decoded, String> {
-    decode_bounded(stream, 0)
+/// Reads a stream as text.
+pub(super) fn read_stream(stream: impl Read) -> Result<String, String> {
+    read_bounded(stream, 0)
 }
 
-fn decode_bounded(stream: impl Read, expected_size: usize) -> Result<Decoded, String> {
+fn read_bounded(stream: impl Read, expected_size: usize) -> Result<String, String> {
     let mut bytes = Vec::with_capacity(expected_size + 1);
     let mut bounded = stream.take(MAX_FILE_BYTES + 1);
     bounded.read_to_end(&mut bytes).map_err(|error| error.to_string())?;

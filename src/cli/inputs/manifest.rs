@@ -111,7 +111,7 @@ pub struct ManifestReader<'a> {
     /// Namespace for namespaced objects that do not specify one.
     pub namespace: &'a str,
     /// Maximum size of a document in bytes.
-    pub(crate) largest: usize,
+    pub largest: usize,
 }
 
 impl Default for ManifestReader<'_> {
@@ -152,7 +152,7 @@ impl<'a> ManifestReader<'a> {
         for input in inputs {
             let path = Path::new(input);
             if input == "-" {
-                let text = files::decode_stream(&mut *stdin).and_then(files::Decoded::into_valid);
+                let text = files::read_stream(&mut *stdin);
                 self.parser(input, &mut output).with_warnings().read_named(text.as_deref());
             } else if path.is_dir() {
                 self.directory(path, &mut output);

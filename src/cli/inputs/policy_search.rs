@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::files::skim_file;
+use super::files::read_file;
 use super::project::Project;
 use super::repository::walk::{Excludes, PathFilter, normalize};
 use crate::api::policy::POLICY;
@@ -18,7 +18,7 @@ pub(crate) fn files_with_policies(path: &Path) -> Vec<PathBuf> {
                 || text.replace(' ', "").contains(&in_json))
     };
     let mut files = PathFilter::without_excludes().walk(path).files;
-    files.retain(|file| skim_file(file).is_ok_and(has_policy));
+    files.retain(|file| read_file(file).is_ok_and(has_policy));
     files
 }
 

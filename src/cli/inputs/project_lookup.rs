@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
 
-use super::files::skim_file;
+use super::files::read_file;
 use super::project::{Project, nearest_key};
 use super::repository::revision::Checkout;
 use super::repository::walk::normalize;
@@ -43,7 +43,7 @@ impl ProjectArgs {
     pub(super) fn load_contexts(&self) -> anyhow::Result<Project> {
         let project = self.load_with(|file| {
             let text =
-                skim_file(file).map_err(|error| anyhow::anyhow!("{}: {error}", file.display()))?;
+                read_file(file).map_err(|error| anyhow::anyhow!("{}: {error}", file.display()))?;
 
             let mentions_contexts = text.to_lowercase().contains("context");
             if !mentions_contexts
@@ -71,7 +71,7 @@ impl ProjectArgs {
             None if self.no_project => return None,
             None => discover(&exists)?,
         };
-        Some(Project::of_revision(&file, &skim_file(&place(&file)).ok()?))
+        Some(Project::of_revision(&file, &read_file(&place(&file)).ok()?))
     }
 
     fn load_with(

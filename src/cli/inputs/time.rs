@@ -10,7 +10,7 @@ use jiff::Timestamp;
 
 use super::InputArgs;
 use super::cluster::ClusterArgs;
-use super::files::{decode_stream, find_manifests};
+use super::files::{find_manifests, read_stream};
 use super::lookup::elapsed;
 use crate::base::calendar::format_age;
 use crate::cli::terminal::sanitize::print_diagnostic;
@@ -31,7 +31,7 @@ pub(crate) fn recorded_at(file: &Path) -> Option<Timestamp> {
         return None;
     }
 
-    let start = decode_stream(File::open(file).ok()?.take(START_BYTES)).ok()?.text;
+    let start = read_stream(File::open(file).ok()?.take(START_BYTES)).ok()?;
     start.strip_prefix(SNAPSHOT_HEADER)?.split(' ').next()?.parse().ok()
 }
 

@@ -1,5 +1,5 @@
-//! Every command reads a user's file in the same encodings, names a file with invalid bytes, and
-//! damages none that it rewrites.
+//! Every command reads a user's file in the same encodings, as kubectl does, and damages
+//! none that it rewrites.
 
 use std::fs::{self, File};
 
@@ -70,9 +70,10 @@ fn run(dir: &TempDir, line: &str) -> CommandOutput {
 }
 
 #[test]
-fn commands_print_the_same_for_utf_8_and_utf_16() {
+fn commands_print_the_same_for_every_encoding() {
     let plain = repository(|text| text.into());
-    let encoded = MARKED_ENCODINGS.map(repository);
+    let encoded: Vec<TempDir> =
+        MARKED_ENCODINGS.into_iter().chain([latin_1 as Encode]).map(repository).collect();
 
     for (line, code, expected) in [
         ("check", 1, "kill-half is denied"),
@@ -91,16 +92,8 @@ fn commands_print_the_same_for_utf_8_and_utf_16() {
 }
 
 #[test]
-fn invalid_bytes_are_an_error_that_names_the_file() {
-    for (name, line) in [
-        ("policy.yaml", "check"),
-        ("policy.yaml", "check half.yaml --policy policy.yaml"),
-        ("policy.yaml", "review half.yaml ledger.yaml --from HEAD~1 --to HEAD"),
-        (".firebreak.yaml", "check"),
-        (".firebreak.yaml", "init"),
-        ("tests.yaml", "test tests.yaml --update"),
-        ("settings.yaml", "serve --config settings.yaml --print-config"),
-    ] {
+fn file_with_invalid_bytes_is_not_rewritten() {
+    for (name, line) in [(".firebreak.yaml", "init"), ("tests.yaml", "test tests.yaml --update")] {
         let dir = repository(|text| text.into());
         save_as_latin_1(&dir, name);
         commit(&dir);
@@ -109,23 +102,6 @@ fn invalid_bytes_are_an_error_that_names_the_file() {
         assert_output(&run(&dir, line), 2, &[name, "line 1 is not valid UTF-8"]);
         assert_eq!(fs::read(dir.path().join(name)).unwrap(), before, "{line}");
     }
-}
-
-#[test]
-fn invalid_bytes_fail_no_gate_unless_they_are_in_chaos_or_a_policy() {
-    let dir = TempDir::with(&[
-        ("menu.yaml", "kind: café\n"),
-        (
-            "menu-map.yaml",
-            "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: menu}\ndata: {a: café}\n",
-        ),
-        ("ledger.yaml", LEDGER),
-    ]);
-    save_as_latin_1(&dir, "menu.yaml");
-    save_as_latin_1(&dir, "menu-map.yaml");
-
-    let warning = "not judged: ./menu-map.yaml: line 4 is not valid UTF-8";
-    assert_output(&dir.run(&["check", "."]), 0, &[warning, "2 skipped"]);
 }
 
 #[test]

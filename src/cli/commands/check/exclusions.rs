@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::project::Project;
 use crate::cli::inputs::repository::recognize::looks_like_manifest;
 use crate::cli::inputs::repository::walk::{Excludes, PathFilter, normalize};
@@ -45,7 +45,7 @@ impl Exclusions {
 /// Whether a file has Kubernetes objects, or is a kustomization or a chart.
 pub(super) fn is_manifest(file: &Path) -> bool {
     let name = file.file_stem().unwrap_or_default().to_string_lossy().to_lowercase();
-    skim_file(file).is_ok_and(|text| {
+    read_file(file).is_ok_and(|text| {
         looks_like_manifest(&text) || ["kustomization", "chart"].contains(&name.as_str())
     })
 }

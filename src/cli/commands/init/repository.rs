@@ -10,7 +10,7 @@ use anyhow::{Context as _, ensure};
 use super::policy::draft;
 use crate::api::policy::edition::Edition;
 use crate::base::shell::shell_quote;
-use crate::cli::inputs::files::read_file;
+use crate::cli::inputs::files::{ensure_rewritable, read_file};
 use crate::cli::inputs::policy_search::files_with_policies;
 use crate::cli::inputs::project::Project;
 use crate::cli::inputs::project_lookup::FILE_NAMES;
@@ -73,6 +73,7 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
     if settings.is_empty() {
         writeln!(out, "Left {} as it is, because it has an edition.", file.display())?;
     } else {
+        ensure_rewritable(&text).with_context(|| file.display().to_string())?;
         // The whole file is written, because UTF-8 cannot be appended to UTF-16.
         fs::write(&file, extended_text)
             .with_context(|| format!("failed to write {}", file.display()))?;

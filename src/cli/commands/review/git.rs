@@ -129,7 +129,7 @@ enum GitObject {
 impl GitObject {
     fn into_text(self) -> anyhow::Result<String> {
         match self {
-            Self::File(bytes) => decode(&bytes).into_valid().map_err(anyhow::Error::msg),
+            Self::File(bytes) => Ok(decode(&bytes)),
             Self::Directory(_) => bail!("path is a directory, expected a file"),
             Self::Missing(reason) => bail!(reason),
         }

@@ -178,6 +178,7 @@ impl Session<'_> {
             edits.extend(self.run_test(&test_file, test, full_by_default));
         }
         if !edits.is_empty() {
+            files::ensure_rewritable(&test_file.text).with_context(|| test_file.file.clone())?;
             let text = update::apply_edits(&test_file.text, &edits);
             fs::write(&test_file.path, text).with_context(|| test_file.file.clone())?;
         }

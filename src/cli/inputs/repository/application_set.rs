@@ -13,7 +13,7 @@ use super::kustomization::{directory, git_root};
 use super::unrendered::Problem;
 use crate::base::glob::Syntax;
 use crate::base::yaml;
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
 
 /// The parameters of one Application, by their path, such as `path.basename`.
@@ -173,7 +173,7 @@ fn from_git(generator: &Value, root: &Path) -> Vec<Parameters> {
 }
 
 fn from_file(file: &Path, relative: &Path) -> Vec<Parameters> {
-    let text = skim_file(file).unwrap_or_default();
+    let text = read_file(file).unwrap_or_default();
     let document = yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter().flatten().next();
     let content = document.map(|document| document.value).unwrap_or_default();
     let entries = content.as_array().map_or(std::slice::from_ref(&content), Vec::as_slice);

@@ -12,7 +12,7 @@ use super::kustomization::{self, directory, git_root};
 use super::unrendered::Problem;
 use crate::base::glob::Syntax;
 use crate::base::yaml;
-use crate::cli::inputs::files::{find_by_extension, skim_file};
+use crate::cli::inputs::files::{find_by_extension, read_file};
 use crate::cli::inputs::manifest::Manifest;
 use crate::model::inventory::ValuesLayer;
 
@@ -132,7 +132,7 @@ fn name_and_owner(url: &str) -> Vec<String> {
 fn remotes(deployer: &Manifest) -> Vec<String> {
     let root = git_root(directory(Path::new(&deployer.file)));
     let config =
-        root.and_then(|root| skim_file(&root.join(".git/config")).ok()).unwrap_or_default();
+        root.and_then(|root| read_file(&root.join(".git/config")).ok()).unwrap_or_default();
     config
         .lines()
         .filter_map(|line| line.trim().strip_prefix("url = "))
@@ -172,7 +172,7 @@ pub(super) fn values_file(path: &str, source: &Source) -> PathBuf {
 fn with_overrides(source: &Value, dir: &Path, application: &str) -> Value {
     let mut merged = source.clone();
     for name in [".argocd-source.yaml".to_owned(), format!(".argocd-source-{application}.yaml")] {
-        let text = skim_file(&dir.join(name)).unwrap_or_default();
+        let text = read_file(&dir.join(name)).unwrap_or_default();
         for document in yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).into_iter().flatten() {
             json_patch::merge(&mut merged, &document.value);
         }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::kustomization::directory;
 use super::recognize::looks_like_chaos;
 use super::unrendered::Problem;
-use crate::cli::inputs::files::{find_by_extension, skim_file};
+use crate::cli::inputs::files::{find_by_extension, read_file};
 
 /// Directories of a chart whose files only Helm can read.
 const TEMPLATE_DIRS: [&str; 2] = ["templates", "charts"];
@@ -25,7 +25,7 @@ pub(crate) struct Chart<'a> {
 impl Chart<'_> {
     /// Whether the chart only provides templates to other charts.
     pub(crate) fn is_library(&self) -> bool {
-        let text = skim_file(self.file).unwrap_or_default();
+        let text = read_file(self.file).unwrap_or_default();
         let mut types = text.lines().filter_map(|it| it.strip_prefix("type:"));
         types.any(|it| it.trim_start_matches([' ', '"', '\'']).starts_with("library"))
     }
@@ -47,7 +47,7 @@ impl Chart<'_> {
     fn has_remote_schema(&self) -> bool {
         let files = find_by_extension(directory(self.file), &["json"]).files;
         let schemas = files.iter().filter(|it| it.ends_with("values.schema.json"));
-        schemas.filter_map(|it| skim_file(it).ok()).any(|text| {
+        schemas.filter_map(|it| read_file(it).ok()).any(|text| {
             let mut references = text.split("\"$ref\"").skip(1);
             references.any(|it| it.trim_start_matches([':', ' ', '\n', '"']).starts_with("http"))
         })
@@ -67,5 +67,5 @@ impl Chart<'_> {
 
 /// Whether a file seems to contain chaos.
 pub(crate) fn has_chaos(file: &Path) -> bool {
-    skim_file(file).is_ok_and(|it| looks_like_chaos(&it))
+    read_file(file).is_ok_and(|it| looks_like_chaos(&it))
 }

@@ -16,7 +16,7 @@ use super::scratch::Scratch;
 use super::tools::HelmOptions;
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
 use crate::base::object::Object;
-use crate::cli::inputs::files::{read_file, skim_file};
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::model::inventory::{HelmValues, ValuesLayer};
 
@@ -128,7 +128,7 @@ impl Release {
             match *layer {
                 ValuesLayer::File(path) => match find_file(path) {
                     (Some(file), _) => {
-                        contents["files"][path] = skim_file(&file).ok().into();
+                        contents["files"][path] = read_file(&file).ok().into();
                         self.values.push(Values::File(file));
                     }
                     (None, true) => {}
@@ -287,7 +287,7 @@ fn helm(
 /// Fails if the chaos of a chart may be different in a cluster, or in an upgrade.
 fn require_independence(chart: &Chart<'_>, rendered: &[(usize, PathBuf)]) -> Result<(), Problem> {
     for file in chart.templates() {
-        let text = skim_file(&file).unwrap_or_default();
+        let text = read_file(&file).unwrap_or_default();
         let is_empty = !rendered.iter().any(|(_, source)| *source == file);
         let mut words =
             [".Release.Is", "lookup \""].into_iter().chain(is_empty.then_some(".Capabilities"));

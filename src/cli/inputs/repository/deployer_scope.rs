@@ -10,7 +10,7 @@ use super::flux_settings::{Settings, is_setting, references};
 use super::kustomization::{self, directory, git_root};
 use super::reach::Reach;
 use crate::base::object::Object;
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader};
 
 const FLUX: &str = "toolkit.fluxcd.io";
@@ -30,7 +30,7 @@ impl Scan<'_> {
         let texts: Vec<(PathBuf, String)> = files
             .filter(|file| !self.was_read(file))
             .filter_map(|file| {
-                skim_file(&file)
+                read_file(&file)
                     .ok()
                     .filter(|text| is_of_interest(&file, text))
                     .map(|text| (file, text))

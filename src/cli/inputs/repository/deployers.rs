@@ -18,7 +18,7 @@ use super::walk::PathFilter;
 use super::{application_set, argo, chart, flux};
 use crate::base::object::Object;
 use crate::base::selector_text::is_dns_label;
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
 
 const FLUX_KUSTOMIZE: &str = "kustomize.toolkit.fluxcd.io";
@@ -149,7 +149,7 @@ impl Source {
             let base = parents().filter(|parent| kustomization::find_in(parent).is_some()).last();
             let is_manifest = || {
                 !parents().any(|parent| chart::is_chart(&parent.join("Chart.yaml")))
-                    && skim_file(file).is_ok_and(|text| looks_like_manifest(&text))
+                    && read_file(file).is_ok_and(|text| looks_like_manifest(&text))
             };
             is_deployed(file.strip_prefix(&self.dir).ok()?).then_some(())?;
             let entry = base.or_else(|| is_manifest().then_some(file))?;

@@ -9,7 +9,7 @@ use super::deployers::items;
 use super::inflation::{Inflation, field};
 use super::walk::normalize;
 use crate::base::yaml;
-use crate::cli::inputs::files::{read_file, skim_file};
+use crate::cli::inputs::files::read_file;
 
 const FILE_NAMES: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 /// Fields that do not change the listed resources. kustomize ignores the case of field names.
@@ -85,7 +85,7 @@ pub(crate) fn is_kustomization(path: &Path) -> bool {
         let version = documents.first().and_then(|it| it.get("apiVersion")?.as_str());
         version.is_some_and(|it| it.contains("fluxcd.io/"))
     };
-    has_reserved_name(path) && path.is_file() && !skim_file(path).is_ok_and(is_flux)
+    has_reserved_name(path) && path.is_file() && !read_file(path).is_ok_and(is_flux)
 }
 
 /// Returns the kustomization file of a directory.
@@ -262,7 +262,7 @@ impl Kustomization {
                 files = nested.resources;
                 self.bases.push(base);
             }
-            texts.extend(files.iter().filter_map(|it| skim_file(it).ok()));
+            texts.extend(files.iter().filter_map(|it| read_file(it).ok()));
             self.patches.extend(files);
         }
         for document in texts.iter().flat_map(|it| parse(it).unwrap_or_default()) {

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::Scan;
 use super::kustomization::{Kustomization, directory, identity};
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
 
 impl Scan<'_> {
@@ -40,7 +40,7 @@ impl Scan<'_> {
         let mut written = self.written.borrow_mut();
         for file in files {
             if !written.contains_key(file) {
-                let text = skim_file(file).unwrap_or_default();
+                let text = read_file(file).unwrap_or_default();
                 written.insert(
                     file.clone(),
                     self.reader.read_discovered(&self.as_argument(file), &text).manifests,

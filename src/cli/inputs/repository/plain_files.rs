@@ -7,7 +7,7 @@ use std::path::Path;
 use super::Scan;
 use super::recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
-use crate::cli::inputs::files::{self, Decoded, MAX_FILE_BYTES};
+use crate::cli::inputs::files::{self, MAX_FILE_BYTES};
 use crate::cli::inputs::manifest::{ReadFailure, SkippedDocument};
 
 /// Number of bytes that decide whether an oversized file is a manifest.
@@ -16,8 +16,8 @@ const SAMPLE_BYTES: u64 = 64 << 10;
 impl Scan<'_> {
     pub(super) fn plain_file(&mut self, path: &Path) {
         let file = path.display().to_string();
-        let Decoded { text, error } = match files::decode_file(path) {
-            Ok(decoded) => decoded,
+        let text = match files::read_file(path) {
+            Ok(text) => text,
             Err(reason) if is_oversized_data(path) => {
                 return self.not_judged(path, Problem::new(reason, CORRECT_OR_EXCLUDE));
             }
@@ -26,18 +26,6 @@ impl Scan<'_> {
         if !may_contain_objects(&text) {
             return self.output.set.skipped.push(SkippedDocument { file, line: 1 });
         }
-
-        // Invalid bytes count as a syntax error does, so that a file that is no manifest fails no gate.
-        if let Some(reason) = error {
-            if looks_like_chaos(&text) {
-                return self.fail(path, reason);
-            }
-            if looks_like_manifest(&text) {
-                self.not_judged(path, Problem::new(reason, CORRECT_OR_EXCLUDE));
-            }
-            return self.output.set.skipped.push(SkippedDocument { file, line: 1 });
-        }
-
         let mut set = self.reader.read_with_warnings(&file, &text, &mut self.warnings);
         let is_incomplete = !set.failures.is_empty();
         if is_incomplete && !looks_like_chaos(&text) {
@@ -58,8 +46,6 @@ impl Scan<'_> {
 fn is_oversized_data(path: &Path) -> bool {
     let file = File::open(path).ok();
     let file = file.filter(|it| it.metadata().is_ok_and(|it| it.len() > MAX_FILE_BYTES));
-    let sample = file.and_then(|file| files::decode_stream(file.take(SAMPLE_BYTES)).ok());
-    sample.is_some_and(|Decoded { text, .. }| {
-        !text.contains("apiVersion") && !looks_like_chaos(&text)
-    })
+    let sample = file.and_then(|it| files::read_stream(it.take(SAMPLE_BYTES)).ok());
+    sample.is_some_and(|it| !it.contains("apiVersion") && !looks_like_chaos(&it))
 }

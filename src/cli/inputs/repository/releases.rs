@@ -17,7 +17,7 @@ use super::kustomization::{Kustomization, directory, git_root, identity};
 use super::recognize::is_chaos_or_policy;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::yaml::{self, Position, Positions};
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
 use crate::model::inventory::{RELEASE_CONTENTS, RELEASE_KINDS, ValuesLayer};
 
@@ -114,7 +114,7 @@ fn parse(text: &str) -> Option<Value> {
 }
 
 fn read_values(file: &Path) -> Option<Value> {
-    parse(&skim_file(file).ok()?)
+    parse(&read_file(file).ok()?)
 }
 
 /// Returns a release of a chart. Without `values`, they count as unknown.
@@ -218,7 +218,7 @@ fn contents(release: &Manifest, settings: &Settings<'_>) -> Value {
             let found = roots
                 .map(|root| Source { root: root.to_owned(), dir: root.to_owned() })
                 .find_map(|source| source.inside(&argo::values_file(path, &source)));
-            contents["files"][path] = found.and_then(|file| skim_file(&file).ok()).into();
+            contents["files"][path] = found.and_then(|file| read_file(&file).ok()).into();
         }
     }
     contents

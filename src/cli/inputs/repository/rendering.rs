@@ -184,7 +184,7 @@ impl Scan<'_> {
 
     /// Reports a chart that Helm did not render, and reads its templates that have no placeholders.
     fn unrendered_chart(&mut self, chart: &Chart<'_>, templates: Vec<PathBuf>, problem: Problem) {
-        let is_static = |it: &PathBuf| files::skim_file(it).is_ok_and(|it| !it.contains("{{"));
+        let is_static = |it: &PathBuf| files::read_file(it).is_ok_and(|it| !it.contains("{{"));
         let (plain, mut unread): (Vec<_>, Vec<_>) = templates.into_iter().partition(is_static);
         // Values can contain entire objects.
         let values = plain.iter().filter(|it| it.ends_with("values.yaml"));

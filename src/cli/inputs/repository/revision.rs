@@ -11,7 +11,7 @@ use super::scratch::Scratch;
 use super::unrendered::Unrendered;
 use super::walk::normalize;
 use super::{RepositoryArgs, RepositoryObjects};
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::files::{MANIFEST_EXTENSIONS, has_extension};
 use crate::cli::inputs::manifest::ManifestReader;
 
@@ -215,7 +215,7 @@ fn check_out(commit: &str, root: &Path, copy: &Path) -> anyhow::Result<()> {
         &format!("--prefix={}/", copy.display()),
     ]))?;
     // A deployer refers to this repository by the URL of a remote.
-    let config = skim_file(&root.join(".git/config")).unwrap_or_default();
+    let config = read_file(&root.join(".git/config")).unwrap_or_default();
     let remotes: Vec<&str> =
         config.lines().filter(|line| line.trim().starts_with("url = ")).collect();
     Ok(std::fs::write(git_dir.join("config"), remotes.join("\n"))?)

@@ -13,7 +13,7 @@ use super::inflation::field;
 use super::kustomization::{Kustomization, identity, parse};
 use super::recognize::{is_chaos_or_policy, looks_like_chaos};
 use crate::base::object::Object;
-use crate::cli::inputs::files::skim_file;
+use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::scope::is_cluster_scoped;
 
@@ -150,7 +150,7 @@ impl Sketch<'_> {
     }
 
     fn written(&mut self, file: &Path) -> Option<Vec<(Value, bool)>> {
-        let text = skim_file(file).ok().filter(|text| !looks_like_chaos(text))?;
+        let text = read_file(file).ok().filter(|text| !looks_like_chaos(text))?;
         self.is_faithful &= !INSTRUCTIONS.iter().any(|it| text.contains(it));
         let set = self.reader.read_discovered("", &text).into_result().ok()?;
         set.skipped.is_empty().then_some(())?;
@@ -178,7 +178,7 @@ impl Sketch<'_> {
     fn add_edits(&mut self, member: &Kustomization) -> Option<()> {
         let mut patches = Vec::new();
         for file in &member.patches {
-            patches.push(skim_file(file).ok()?);
+            patches.push(read_file(file).ok()?);
         }
         for (key, value) in member.document.as_object()? {
             let key = key.to_lowercase();
@@ -212,7 +212,7 @@ fn keeps_identity(operation: &Value) -> bool {
 fn generated(member: &Kustomization, has_content: bool) -> Option<Vec<(Value, bool)>> {
     let mut files = Vec::new();
     for file in member.generator_files.iter().filter(|_| has_content) {
-        files.push(skim_file(file).ok()?);
+        files.push(read_file(file).ok()?);
     }
     let mut objects = Vec::new();
     for kind in ["ConfigMap", "Secret"] {

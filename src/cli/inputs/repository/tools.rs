@@ -12,7 +12,7 @@ use std::time::Duration;
 
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
 use crate::base::calendar::format_duration;
-use crate::cli::inputs::files::{Decoded, decode_stream};
+use crate::cli::inputs::files::read_stream;
 
 const TIMEOUT: Duration = Duration::from_mins(2);
 /// Maximum number of characters that are quoted from a tool's error.
@@ -148,9 +148,9 @@ fn collect(child: &mut Child) -> Result<String, String> {
     let errors = stderr.recv_timeout(TIMEOUT).map_err(timed_out)??;
     let status = child.wait().map_err(|it| it.to_string())?;
     if status.success() {
-        return output.into_valid().map_err(|error| format!("in its output, {error}"));
+        return Ok(output);
     }
-    Err(summarize(&errors.text).unwrap_or_else(|| status.to_string()))
+    Err(summarize(&errors).unwrap_or_else(|| status.to_string()))
 }
 
 /// Puts a tool's error on one line. A long one loses its middle, because the cause comes last.
@@ -168,11 +168,9 @@ fn summarize(errors: &str) -> Option<String> {
 
 fn read_in_background(
     pipe: Option<impl io::Read + Send + 'static>,
-) -> mpsc::Receiver<Result<Decoded, String>> {
+) -> mpsc::Receiver<Result<String, String>> {
     let (sender, receiver) = mpsc::channel();
-    thread::spawn(move || {
-        sender.send(pipe.map_or_else(|| decode_stream(io::empty()), decode_stream))
-    });
+    thread::spawn(move || sender.send(pipe.map_or_else(|| read_stream(io::empty()), read_stream)));
     receiver
 }
 

@@ -16,7 +16,7 @@ use super::revision::Checkout;
 use super::{RepositoryArgs, RepositoryObjects, sketch};
 use crate::base::object::Object;
 use crate::chaos::{self, ReferencedObjects};
-use crate::cli::inputs::files::{find_manifests, skim_file};
+use crate::cli::inputs::files::{find_manifests, read_file};
 use crate::cli::inputs::manifest::ManifestReader;
 
 /// The field with which a DatabaseProfile selects pods in any namespace.
@@ -132,7 +132,7 @@ impl Checkout {
         };
         let selects_pods = |path: &String| {
             let mut files = find_manifests(Path::new(path)).files.into_iter().chain([path.into()]);
-            files.any(|file| skim_file(&file).is_ok_and(|text| text.contains(OPERATOR_SELECTOR)))
+            files.any(|file| read_file(&file).is_ok_and(|text| text.contains(OPERATOR_SELECTOR)))
         };
         let is_project_file = |file: &Path| file.file_stem().is_some_and(|it| it == ".firebreak");
         // An input that has always failed counts again once there is new chaos that it might hide.
