@@ -53,16 +53,16 @@ TARGET_DIR := $(or $(CARGO_TARGET_DIR),target)
 # The long tests use an optimized build, unless another binary is named. The static one takes longer to build than they run.
 TEST_PROGRAM := $(or $(FIREBREAK_PROGRAM),$(TARGET_DIR)/long/firebreak)
 
-# Random cases of each property test in the short tier. `make test-long-cases` runs their full number.
-SHORT_TIER := FIREBREAK_TIER=short FIREBREAK_CASES="$${FIREBREAK_CASES:-100}"
+# Random cases of each property test in `make test`. Otherwise they have 2,000, and 100,000 in the long tier.
+QUICK_CASES := FIREBREAK_CASES="$${FIREBREAK_CASES:-100}"
 
 test: ## test the main job and the core in a few minutes, with the build of `cargo run`
-	@$(SHORT_TIER) tests/runner --fast layout quick
+	@$(QUICK_CASES) tests/runner --fast layout quick
 
 test-full: test test-rest ## also run the unit and integration tests, and the cluster tests of the invariants
 
 test-rest: ### run the tests of `make test-full` that `make test` leaves out
-	@$(SHORT_TIER) tests/runner quick-rest unit integration cluster
+	@FIREBREAK_TIER=short tests/runner quick-rest unit integration cluster
 
 test-layout: ## run the tests of the architecture and the documentation's links, without compiling firebreak
 	@tests/runner layout
@@ -191,7 +191,8 @@ ci: ## run everything that CI runs
 	.ci/run
 
 generate: ## regenerate generated files and expected output; review the diff
-	UPDATE=1 $(SHORT_TIER) tests/runner quick integration
+	UPDATE=1 $(QUICK_CASES) tests/runner quick
+	UPDATE=1 FIREBREAK_TIER=short tests/runner integration
 
 # docs/development/releasing.md describes the release process.
 release: OUT := target/release-files

@@ -266,7 +266,12 @@ fn kubectl_logs_with_a_selector_sets_tail() {
 
 #[test]
 fn documented_commands_parse_and_their_files_exist() {
-    let pages = pages();
+    let mut pages = pages();
+    // The first column of the upgrade steps names what is gone.
+    let changelog = pages.iter_mut().find(|page| page.path == "CHANGELOG.md").unwrap();
+    let first_column = regex::Regex::new(r"(?m)^\|[^|\n]*").unwrap();
+    changelog.text = first_column.replace_all(&changelog.text, "").into_owned();
+
     let code: BTreeSet<&str> = pages.iter().flat_map(|page| code_snippets(&page.text)).collect();
     let mut commands = 0;
     let mut files = 0;
