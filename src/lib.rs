@@ -16,7 +16,7 @@ pub mod guard;
 pub mod backup;
 pub mod run;
 mod risk;
-mod admit;
+pub mod admit;
 mod operators;
 
 // The shell: the cluster and the network.

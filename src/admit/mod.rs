@@ -1,7 +1,7 @@
 //! The one function that decides on every kind: chaos, ordinary objects and firebreak's own. The
 //! webhook, the commands and the console all call [`admit`].
 
-pub(crate) mod view;
+pub mod view;
 pub(crate) mod ping;
 pub(crate) mod configuration;
 pub(crate) mod obstacles;

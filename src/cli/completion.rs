@@ -15,9 +15,10 @@ use crate::cli::inputs::cluster::ClusterArgs;
 use crate::cli::terminal::sanitize::redirect_diagnostics;
 use crate::cluster::k8s::chaos;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
-use crate::cluster::k8s::stored_runs::{RUN_KIND, firebreak_ref};
+use crate::cluster::k8s::stored_runs::firebreak_ref;
 use crate::model::inventory::{Inventory, Origin};
 use crate::run::sanctioned::KIND;
+use crate::run::sanctioned::RUN_KIND;
 use crate::run::supervise::existing::ExistingChaos;
 
 /// Time after which a cluster is given up, and nothing is offered.

@@ -7,7 +7,7 @@
     reason = "the CLI is the I/O layer, so it may use files and the clock"
 )]
 
-pub(crate) mod terminal;
+pub mod terminal;
 pub mod inputs;
 pub mod report;
 pub mod commands;

@@ -10,13 +10,13 @@
 use std::hint::black_box;
 use std::time::Instant;
 
+use firebreak::admit::view::View;
+use firebreak::admit::view::judge_with_reservations;
 use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::judge::{Verdict, judge};
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::ClusterCache;
-use firebreak::server::webhook::reservations::judge_with_reservations;
 use serde_json::{Value, json};
 
 /// The allocator that the binary uses.

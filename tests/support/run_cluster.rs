@@ -7,11 +7,12 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cluster::k8s::Clock;
 use firebreak::cluster::k8s::changes::Changes;
 use firebreak::cluster::k8s::ledger_store::KubeLedgerStore;
-use firebreak::cluster::k8s::view::{View, ViewSource};
+use firebreak::cluster::k8s::view::ViewSource;
 use firebreak::guard::policy::PolicySet;
 use firebreak::server::controller::run::Scheduler;
 use http::Method;

@@ -3,9 +3,9 @@
 //! An area of the tests may add methods that build its own kind of cluster, as
 //! `tests/quick/guard/deletion/world.rs` does.
 
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cli::inputs::examples;
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{ClusterCache, Inventory, Origin, find_live};
 use serde_json::{Value, json};

@@ -220,11 +220,8 @@ impl DenialsArgs {
 /// Describes the records that are searched.
 fn describe(cluster: &ClusterArgs, records: &Records) -> anyhow::Result<String> {
     let count: usize = records.pages.iter().map(|page| page.denials.len()).sum();
-    let source = if cluster.world.is_empty() {
-        cluster.live.try_with_client(async |_| cluster.live.describe().await)?
-    } else {
-        cluster.world.join(", ")
-    };
+    let source =
+        if cluster.world.is_empty() { cluster.live.describe()? } else { cluster.world.join(", ") };
     Ok(format!("{count} on record in {source}"))
 }
 

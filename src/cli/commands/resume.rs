@@ -30,11 +30,12 @@ use crate::cluster::k8s::chaos;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::dynamic::patch_params;
 use crate::cluster::k8s::resume::unpause;
+use crate::model::inventory::STOPPED_BY_STOP;
 use crate::model::inventory::{Inventory, Origin};
 use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::suite::SUITE_LABEL;
 use crate::run::supervise::existing::ExistingChaos;
-use crate::run::supervise::stop::{STOPPED_BY_STOP, restart_patch};
+use crate::run::supervise::stop::restart_patch;
 
 /// Delay before the first object is resumed, so that the webhook has seen the stop go.
 const RELEASE_DELAY: Duration = Duration::from_secs(1);

@@ -23,7 +23,7 @@ use crate::cli::terminal::style::Paint;
 use crate::cli::terminal::{Format, Outcome};
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 
-pub(crate) use crate::cli::inputs::records::compile_experiment;
+use crate::cli::inputs::records::compile_experiment;
 
 /// Arguments of `schedule`.
 #[derive(Debug, Clone, Args)]

@@ -22,7 +22,7 @@ use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::watch::{ListedKind, ServedKind};
 use crate::model::inventory::{RESTORE_TEST, STORAGE_KINDS, trim_for_recording};
 
-pub use crate::cli::terminal::yaml_text::to_yaml;
+use crate::cli::terminal::yaml_text::to_yaml;
 
 /// Arguments of `snapshot`.
 #[derive(Debug, Clone, Args)]

@@ -284,7 +284,7 @@ impl LiveClusterArgs {
     /// # Errors
     /// Fails if the kubeconfig cannot be read or has no such context.
     pub(crate) fn default_namespace(&self) -> anyhow::Result<String> {
-        let config = runtime()?.block_on(self.config())?;
+        let config = self.config()?;
         Ok(config.default_namespace)
     }
 
@@ -304,28 +304,28 @@ impl LiveClusterArgs {
     }
 
     /// Returns the name of the context, if it is known, and the address of its API server.
-    pub(crate) async fn describe(&self) -> anyhow::Result<String> {
-        let url = self.config().await?.cluster_url;
+    pub(crate) fn describe(&self) -> anyhow::Result<String> {
+        let url = self.config()?.cluster_url;
         let address =
             format!("{}:{}", url.host().unwrap_or_default(), url.port_u16().unwrap_or(443));
         let context = self.with_context_name().context.filter(|it| !it.is_empty());
         Ok(context.map_or(address.clone(), |name| format!("{name} ({address})")))
     }
 
+    #[allow(clippy::unused_async, reason = "kube starts a task, so this has to run in a runtime")]
     pub(crate) async fn client(&self) -> anyhow::Result<Client> {
-        let client =
-            retrying_client(client(self.config().await?, &self.access())?, say_server_is_slow);
+        let client = retrying_client(client(self.config()?, &self.access())?, say_server_is_slow);
         Ok(match &self.team {
             Some(namespace) => namespaced_client(client, namespace),
             None => client,
         })
     }
 
-    async fn config(&self) -> anyhow::Result<Config> {
+    fn config(&self) -> anyhow::Result<Config> {
         if let Some(cached) = self.known.get() {
             return Ok(Config::clone(cached));
         }
-        let loaded = config(&self.access().place).await?;
+        let loaded = config(&self.access().place)?;
         Ok(Config::clone(self.known.get_or_init(|| Box::new(loaded))))
     }
 

@@ -219,9 +219,8 @@ impl ActivePolicies {
     ///
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
-    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
-    pub(crate) fn choose(overrides: PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
-        PolicySelection::of(&overrides, world)?.compile()
+    pub(crate) fn choose(overrides: &PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
+        PolicySelection::of(overrides, world)?.compile()
     }
 
     /// Compiles the BackupDefaults.

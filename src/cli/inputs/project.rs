@@ -12,7 +12,7 @@ use super::cluster::ClusterArgs;
 use super::edition::EditionArgs;
 use super::files::read_file;
 use super::live::LiveClusterArgs;
-pub(crate) use super::project_lookup::ProjectArgs;
+use super::project_lookup::ProjectArgs;
 use super::repository::RepositoryArgs;
 use super::repository::walk::normalize;
 use crate::api::policy::edition::Edition;

@@ -22,10 +22,11 @@ use crate::base::object::Object;
 use crate::chaos::ReferencedObjects;
 use crate::cluster::k8s::database_records;
 use crate::cluster::k8s::dynamic::DynamicClient;
-use crate::cluster::k8s::stored_runs::{self, RUN_KIND, StoredRun, firebreak_ref};
+use crate::cluster::k8s::stored_runs::{self, StoredRun, firebreak_ref};
 use crate::run::history::{
     DELETIONS, HISTORY_PAGE, INTERVENTIONS, RUN_REQUESTS, UNMEASURED_RUNS, read_requests,
 };
+use crate::run::sanctioned::RUN_KIND;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 
 /// The gap in a world without HistoryPages, such as any snapshot.

@@ -9,7 +9,8 @@ use super::lookup;
 use crate::api::history::{DenialRecord, HistoryPageSpec};
 use crate::base::object::ObjectRef;
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient, kind_ref, with_timeout};
-use crate::cluster::k8s::stored_runs::{RUN_KIND, firebreak_ref};
+use crate::cluster::k8s::stored_runs::firebreak_ref;
+use crate::run::sanctioned::RUN_KIND;
 
 /// The gap in records that are read without HistoryPages.
 pub(crate) const HISTORY_GAP: &str = "the history was not read: denials come from Events, which usually expire after an hour, and pruned runs are missing; to read it, ask for the ClusterRole firebreak-console";

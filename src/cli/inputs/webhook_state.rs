@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use crate::admit::ping;
-pub(crate) use crate::admit::ping::DRY_RUN_NAME;
+use crate::admit::ping::DRY_RUN_NAME;
 use crate::api::policy::{GROUP, POLICY, VERSION};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::DynamicClient;

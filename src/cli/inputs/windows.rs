@@ -89,7 +89,7 @@ impl ClusterPolicyArgs {
     pub(crate) fn read(&self, manifests: &mut ManifestSet) -> anyhow::Result<ClusterPolicies> {
         let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
         let (inventory, permitted) = self.target.read_with(manifests, overrides.read_options())?;
-        let policies = ActivePolicies::choose(overrides, permitted)?.set;
+        let policies = ActivePolicies::choose(&overrides, permitted)?.set;
         if let Some(broken) = policies.broken().first() {
             bail!("failed to load policies, specify them with --policy: {broken}");
         }

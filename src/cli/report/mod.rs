@@ -23,7 +23,7 @@ use crate::cli::terminal::sanitize::escape_ci_commands_in_json;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
-pub(crate) use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
+use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
 
 /// Version of the JSON schemas.
 pub(crate) const VERSION: &str = "firebreak.dev/report/v1";

@@ -3,7 +3,7 @@
 pub(crate) mod style;
 pub(crate) mod sanitize;
 pub(crate) mod columns;
-pub(crate) mod yaml_text;
+pub mod yaml_text;
 pub(crate) mod output;
 pub(crate) mod other_context;
 

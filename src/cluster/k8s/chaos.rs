@@ -13,12 +13,13 @@ use super::watch::{self, ServedKind};
 use crate::api::stop::{StopState, StoppedObject};
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::{self, PROGRAM_LABELS, STOP_LABEL};
+use crate::model::inventory::STOPPED_BY_STOP;
 use crate::model::inventory::is_finished;
 use crate::run::supervise::attempt::{Attempt, StopError, StopErrorKind, follows_parent};
 use crate::run::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::run::supervise::hold::memory_reason;
 use crate::run::supervise::sidecars::{FailedPods, is_unfinished_pod};
-use crate::run::supervise::stop::{STOPPED_BY_STOP, StopCause, StopMethod};
+use crate::run::supervise::stop::{StopCause, StopMethod};
 use crate::run::tool;
 
 /// Maximum number of objects that are stopped concurrently.

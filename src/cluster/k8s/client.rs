@@ -54,8 +54,9 @@ pub struct ClientOptions {
 /// # Errors
 /// Fails if the configuration or the credentials cannot be loaded. The error names the source that
 /// was tried.
+#[allow(clippy::unused_async, reason = "kube starts a task, so this has to run in a runtime")]
 pub async fn connect(access: &ClientOptions) -> anyhow::Result<Client> {
-    client(config(&access.place).await?, access)
+    client(config(&access.place)?, access)
 }
 
 /// Creates a client from a configuration that is already loaded.
@@ -83,8 +84,7 @@ pub(crate) fn client(config: Config, access: &ClientOptions) -> anyhow::Result<C
 ///
 /// # Errors
 /// Fails if the configuration cannot be loaded. The error names the source that was tried.
-#[allow(clippy::unused_async, reason = "the signature is public API")]
-pub(crate) async fn config(source: &ConfigSource) -> anyhow::Result<Config> {
+pub(crate) fn config(source: &ConfigSource) -> anyhow::Result<Config> {
     let loaded = load_config(source);
     let config = loaded.with_context(|| {
         format!("failed to load the Kubernetes client configuration from {source}")

@@ -22,7 +22,6 @@ use crate::run::logins::only_read;
 use crate::run::narrative::Narrative;
 use crate::run::native;
 use crate::run::plan::Plan;
-pub(crate) use crate::run::sanctioned::RUN_KIND;
 use crate::run::sanctioned::{CompiledExperiment, KIND};
 use crate::run::state::{FINALIZER, Run, STOP_REASON};
 use crate::run::tolerance;

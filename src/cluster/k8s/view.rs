@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::backup_cache::BackupCache;
 use super::changes::Changes;
-pub use crate::admit::view::View;
+use crate::admit::view::View;
 use crate::base::object::Object;
 
 /// Source of the current view. Calls are cheap.

@@ -34,7 +34,7 @@ mod areas;
 mod unlisted;
 
 // Comparison of two versions of the policies.
-mod strictness;
+pub(crate) mod strictness;
 pub(crate) mod weakening;
 
 // Checks of windows and blackouts that need no admission request or blast radius.

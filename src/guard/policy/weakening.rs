@@ -5,7 +5,6 @@
 
 use serde_json::Value;
 
-pub(crate) use super::strictness::amount;
 use super::strictness::{describe, entries, quote, relaxations};
 use super::{Enforcement, Policy, PolicySet};
 use crate::api::policy::edition::effective_spec;

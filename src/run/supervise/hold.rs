@@ -8,13 +8,14 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::existing::{ChaosObject, ExistingChaos};
-use super::stop::{STOPPED_BY, STOPPED_BY_STOP, StopCause, StopMethod};
+use super::stop::{STOPPED_BY, StopCause, StopMethod};
 use crate::base::gitops::Deployer;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::chaos::{self, ReferencedObjects};
 use crate::guard::judge::is_in_scope;
 use crate::model::inventory::Inventory;
+use crate::model::inventory::STOPPED_BY_STOP;
 use crate::run::state::STOP_REASON;
 
 /// API groups of the objects that can be held. The first two are also held when they are created.

@@ -11,7 +11,7 @@ use crate::base::identity::AUTHOR;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::shell::shell_quote;
 use crate::chaos::{self, Lifetime, PodRules, STOP_LABEL, Tool};
-pub(crate) use crate::model::inventory::STOPPED_BY_STOP;
+use crate::model::inventory::STOPPED_BY_STOP;
 use crate::model::inventory::is_finished;
 use crate::run::pin::RUN_UID_LABEL;
 use crate::run::state::STOP_REASON;

@@ -175,10 +175,12 @@ mod tests {
         let now = "1970-01-02T00:00:00Z".parse().unwrap();
         metrics.replace(&FAMILIES, &samples(&inventory, now));
         let text = metrics.encode().replace("PerconaServerMongoDB", "M");
-        let lines = text.lines();
-        let lines = lines.filter_map(|it| it.strip_prefix("firebreak_database_"));
+        let mut lines: Vec<&str> =
+            text.lines().filter_map(|line| line.strip_prefix("firebreak_database_")).collect();
+        // The order of the families means nothing to a scraper.
+        lines.sort_unstable();
         assert_eq!(
-            lines.collect::<Vec<_>>(),
+            lines,
             [
                 r#"backup_missing{cause="None",database="M db/new",namespace="db"} 1"#,
                 r#"backup_missing{cause="Unknown",database="StatefulSet db/plain",namespace="db"} 1"#,

@@ -36,9 +36,11 @@ use crate::server::webhook::deletions::DataGuard;
 use crate::server::webhook::denial_history::DenialHistory;
 use crate::server::webhook::denials::Denials;
 use crate::server::webhook::exemption_usage::ExemptionUsage;
-use crate::server::webhook::handlers::{MutatingWebhook, ValidatingWebhook};
+use crate::server::webhook::handlers::ValidatingWebhook;
 use crate::server::webhook::lookups::{ClusterLookups, with_lookups};
 use crate::server::webhook::middleware::Middleware;
+use crate::server::webhook::mutation::MutatingWebhook;
+use crate::server::webhook::mutation::mutate_router;
 use crate::server::webhook::recognition::ControllerRecognizer;
 use crate::server::webhook::records::RecordWriter;
 use crate::server::webhook::reservations::Ledgers;
@@ -304,7 +306,7 @@ impl Server {
             now: Arc::clone(&now),
         });
         let middleware_state = Arc::new(Middleware::new(self.client_names, phases.clone()));
-        let routes = handlers::validate_router(validating).merge(handlers::mutate_router(mutating));
+        let routes = handlers::validate_router(validating).merge(mutate_router(mutating));
         let routes = middleware::with_middleware(middleware_state, with_lookups(routes, lookups));
         let ops_routes = ops::router(Arc::new(OpsState {
             measured: scrape_hooks(hooks, Arc::clone(&self.serving_cert)),

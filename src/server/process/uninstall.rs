@@ -9,7 +9,8 @@ use tokio::time::sleep;
 
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
-use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND, StoredRun, firebreak_ref};
+use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, StoredRun, firebreak_ref};
+use crate::run::sanctioned::RUN_KIND;
 use crate::server::manifests::NAME;
 
 /// Also the time that the server gets to see the stop.

@@ -16,7 +16,6 @@ use super::denials::Denials;
 use super::exemption_usage::ExemptionUsage;
 use super::lookups::{ClusterLookups, Lookups};
 use super::middleware::{Deadline, TRUNCATED_BODY_BYTES, TraceParent};
-pub use super::mutation::{MutatingWebhook, mutate_router};
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
 use super::stops::{self};

@@ -20,5 +20,5 @@ mod members;
 pub(crate) mod records;
 mod bodies;
 pub(crate) mod lookups;
-pub(crate) mod mutation;
+pub mod mutation;
 pub mod handlers;

@@ -16,7 +16,7 @@ use jiff::Timestamp;
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::removals::{AdmittedRemovals, denial_without_reservation};
-pub use crate::admit::view::judge_with_reservations;
+use crate::admit::view::judge_with_reservations;
 use crate::admit::view::{View, warn_of_reservations};
 use crate::base::calendar::format_measured;
 use crate::base::request::Request;

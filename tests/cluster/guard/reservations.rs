@@ -6,11 +6,11 @@ use std::sync::Arc;
 use std::thread::sleep;
 use std::time::{Duration, Instant};
 
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cluster::k8s::ledger_store::{
     KubeLedgerStore, LedgerStore, StoreError, VersionedLedger,
 };
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::ledger::TENTATIVE_TIMEOUT;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};

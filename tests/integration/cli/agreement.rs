@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cli::inputs::manifest::ManifestReader;
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::webhook::handlers::ValidatingWebhook;

@@ -6,9 +6,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use firebreak::base::object::Object;
 use firebreak::base::pseudonymize::Pseudonymizer;
 use firebreak::cli::commands::hash_names::pseudonymize;
-use firebreak::cli::commands::snapshot;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::cli::terminal::yaml_text::to_yaml;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
@@ -222,8 +222,7 @@ fn policy_with_name_rules() -> Object {
 
 #[test]
 fn rule_that_hashing_may_break_is_reported() {
-    let dir =
-        TempDir::with(&[("policy.yaml", &snapshot::to_yaml(&policy_with_name_rules()).unwrap())]);
+    let dir = TempDir::with(&[("policy.yaml", &to_yaml(&policy_with_name_rules()).unwrap())]);
     let output = dir.run(&["hash-names", "--salt", SALT, "policy.yaml"]);
     assert_eq!(output.code, Some(0), "{}", output.describe());
     let expected = "firebreak: BlastRadiusPolicy looking: spec.rules[within].expression depends on parts of \

@@ -5,13 +5,14 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use firebreak::admit::view::View;
 use firebreak::api::policy::GROUP;
 use firebreak::base::object::Object;
 use firebreak::chaos::Accounts;
 use firebreak::cluster::config::{Config, ConfigSources};
 use firebreak::cluster::k8s::backup::Injector;
 use firebreak::cluster::k8s::backup_cache::BackupCache;
-use firebreak::cluster::k8s::view::{View, ViewSource};
+use firebreak::cluster::k8s::view::ViewSource;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::ClusterCache;
 use firebreak::server::controller::audit::{

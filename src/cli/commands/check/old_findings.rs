@@ -17,7 +17,7 @@ use crate::cli::inputs::repository::pruning::Placed;
 use crate::cli::report::backup_defaults::BackupPreview;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::Violation;
-use crate::guard::policy::weakening::amount;
+use crate::guard::policy::strictness::amount;
 
 /// What an object would do.
 pub(super) enum Behavior {

@@ -24,7 +24,7 @@ use crate::cluster::k8s::review;
 use crate::cluster::k8s::view::ViewSource;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{ClusterCache, Inventory};
-use crate::server::webhook::handlers::MutatingWebhook;
+use crate::server::webhook::mutation::MutatingWebhook;
 
 /// File of the database that the demo shows.
 const EXAMPLE_FILE: &str = "examples/databases/percona-xtradb.yaml";

@@ -31,6 +31,7 @@ use crate::model::inventory::{Inventory, Origin};
 use crate::server::connections::{ConnectionLimits, Listener, ListenerPhase};
 use crate::server::webhook::handlers;
 use crate::server::webhook::handlers::ValidatingWebhook;
+use crate::server::webhook::mutation::mutate_router;
 use backup::{mutating_webhook, show_database};
 use client::Client;
 
@@ -95,7 +96,7 @@ impl DemoArgs {
             shop::objects()?
         };
         let routes = handlers::validate_router(Arc::new(validating_webhook(&objects)?));
-        let routes = routes.merge(handlers::mutate_router(Arc::new(mutating_webhook()?)));
+        let routes = routes.merge(mutate_router(Arc::new(mutating_webhook()?)));
         let serving = tokio::spawn(webhook.serve(routes, phases, SHUTDOWN_GRACE_PERIOD));
         let client = Client::new(&certificate.authority)?;
         let outcome = if self.all {

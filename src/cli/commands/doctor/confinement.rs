@@ -10,7 +10,7 @@ use serde_json::json;
 use super::observation::Observation;
 use super::observe::{dry_run, send};
 use super::report::{Check, Finding, Status};
-use crate::cli::inputs::webhook_state::DRY_RUN_NAME;
+use crate::admit::ping::DRY_RUN_NAME;
 use crate::server::manifests::NAME;
 
 const DENIED_BY: &str = "ValidatingAdmissionPolicy 'firebreak-confinement'";

@@ -13,8 +13,8 @@ use super::preview;
 use crate::api::experiment::probe::ProbeSpec;
 use crate::base::object::{Object, escape_to_one_line};
 use crate::cli::commands::databases::select;
-use crate::cli::commands::schedule;
 use crate::cli::inputs::manifest::ManifestSet;
+use crate::cli::inputs::records::compile_experiment;
 use crate::cli::inputs::scenarios::read_scenarios;
 use crate::cli::inputs::windows::{ClusterPolicies, ClusterPolicyArgs};
 use crate::cli::terminal::Outcome;
@@ -195,8 +195,7 @@ impl DrImportArgs {
             &targets.default_target.1,
         );
         let object = Object::new(value.clone()).map_err(|error| error.to_string())?;
-        let sanctioned =
-            schedule::compile_experiment(&object).map_err(|invalid| invalid.to_string())?;
+        let sanctioned = compile_experiment(&object).map_err(|invalid| invalid.to_string())?;
         if let Some(cluster) = cluster {
             let now = self.now.unwrap_or_else(Timestamp::now);
             let selects_nothing = |label: &&str| {

@@ -21,7 +21,7 @@ use crate::run::disaster::{FindingLevel, ScenarioFinding};
 use coverage::CoverageArgs;
 use import::DrImportArgs;
 
-pub(crate) use crate::cli::inputs::scenarios::read_document;
+use crate::cli::inputs::scenarios::read_document;
 
 /// Arguments of `dr`.
 #[derive(Debug, Clone, Args)]

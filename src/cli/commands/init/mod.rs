@@ -163,7 +163,7 @@ impl JudgeArgs {
     fn read(&self) -> anyhow::Result<(Inventory, PolicySet)> {
         let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
         let (inventory, found) = self.scope.read(overrides.read_options())?;
-        let policies = ActivePolicies::choose(overrides, found)?.set;
+        let policies = ActivePolicies::choose(&overrides, found)?.set;
         if let Some(broken) = policies.broken().first() {
             bail!("failed to load policies, specify them with --policy: {broken}");
         }

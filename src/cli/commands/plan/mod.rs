@@ -135,8 +135,7 @@ impl PlanArgs {
         let overrides = PolicyOverride::read(&self.backup_defaults)?;
         let mut offers = Vec::new();
         for ClusterInputs { loaded, .. } in &mut clusters {
-            let rules =
-                ActivePolicies::choose(overrides.clone(), std::mem::take(&mut loaded.permitted))?;
+            let rules = ActivePolicies::choose(&overrides, std::mem::take(&mut loaded.permitted))?;
             if let Some(namespace) = &self.selected_namespace {
                 loaded.subjects.retain(|subject| subject.request.target.namespace == *namespace);
             }

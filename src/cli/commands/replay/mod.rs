@@ -56,7 +56,7 @@ impl ReplayArgs {
             None
         } else {
             let overrides = PolicyOverride::read(&self.policy)?;
-            Some(ActivePolicies::choose(overrides, WorldPolicies::default())?.set)
+            Some(ActivePolicies::choose(&overrides, WorldPolicies::default())?.set)
         };
         let mut report = ReplayReport::default();
         for path in &files {

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::api::history::ReportedRun;
 use crate::model::inventory::{GroupId, Inventory};
-pub(crate) use crate::risk::Coverage;
+use crate::risk::Coverage;
 
 /// The last conclusive run with one kind of fault, if there was one.
 #[derive(Serialize)]

@@ -34,10 +34,11 @@ use crate::cli::report;
 use crate::cli::report::templates;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
-use crate::cluster::k8s::stored_runs::{RUN_KIND, StoredRun};
+use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::model::inventory::Inventory;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
+use crate::run::sanctioned::RUN_KIND;
 use period::Period;
 
 /// Arguments of `report`.
@@ -245,7 +246,7 @@ impl ReportArgs {
         }
         let cluster = if self.cluster.world.is_empty() {
             let live = &self.cluster.live;
-            live.try_with_client(async |_| live.describe().await)?
+            live.describe()?
         } else {
             format!("recorded in {}", self.cluster.world.join(", "))
         };

@@ -6,7 +6,6 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::chart::to_f64;
-use super::coverage::Coverage;
 use crate::api::experiment::status::RunOutcome;
 use crate::api::history::{DenialRecord, ReportedRun};
 use crate::api::policy::{EXEMPTION, GROUP};
@@ -17,6 +16,7 @@ use crate::cli::inputs::records::{DenialFilter, Records};
 use crate::cli::report::VERSION;
 use crate::model::assessment::{Assessment, NoBackup};
 use crate::model::inventory::Inventory;
+use crate::risk::Coverage;
 use crate::run::disaster::{SCENARIO, Scenario};
 use crate::run::history::{MAX_RUNS_PER_DAY, RESTORE};
 

@@ -27,12 +27,12 @@ use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::inputs::team;
 use crate::cli::inputs::time::recorded_at;
 use crate::cli::terminal::sanitize::print_diagnostic;
-use crate::cluster::k8s::stored_runs::RUN_KIND;
 use crate::cluster::k8s::watch::ServedKind;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Group, Inventory, Origin, PROFILE};
 use crate::risk::{Drains, as_assessed};
 use crate::run::history::HISTORY_PAGE;
+use crate::run::sanctioned::RUN_KIND;
 
 /// API group, kind, namespace and name.
 type ResourceKey = [String; 4];

@@ -20,7 +20,6 @@ use crate::cli::report::formats::{self, EntryStatus, Findings, ReportEntry};
 use crate::cli::terminal::columns::{has_headers, table};
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::print_diagnostic;
-use crate::cluster::k8s::stored_runs::RUN_KIND;
 use crate::model::inventory::{Declared, Group, GroupId, Inventory};
 use crate::risk::{
     AcceptedRisk, Copies, Finding, Level, Limits, Severity, assess, assess_declared, is_shut_down,
@@ -28,6 +27,7 @@ use crate::risk::{
 };
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
+use crate::run::sanctioned::RUN_KIND;
 
 const NOT_IN_MANIFESTS: &str = "Manifests do not show where members run, the budgets that operators create, completed backups or runs; read a cluster for those.";
 

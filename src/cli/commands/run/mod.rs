@@ -72,7 +72,7 @@ impl RunArgs {
             let outcome = follower.wait(self.timeout, out).await?;
             if !self.reports.is_empty() {
                 let report = Report::of_run(&get_run(&client, &run).await?, Timestamp::now())
-                    .in_cluster(&self.live.describe().await?);
+                    .in_cluster(&self.live.describe()?);
                 self.reports.iter().try_for_each(|file| report.save(file))?;
             }
             Ok(outcome)

@@ -276,7 +276,7 @@ impl StatusArgs {
                 let name = NamespacedName::parse(name, self.namespace.as_deref(), &client)?;
                 return run::show(
                     &client,
-                    &self.live.describe().await?,
+                    &self.live.describe()?,
                     &name,
                     self.format.into(),
                     out,
@@ -351,7 +351,7 @@ impl StatusArgs {
         } else {
             Vec::new()
         };
-        let cluster = self.live.describe().await?;
+        let cluster = self.live.describe()?;
         let namespace = self.selected().map(|name| format!("namespace {name} of "));
         let phases = runs.iter().filter_map(run::open_phase).collect();
         let mut runs: Vec<RunRow> = runs.iter().map(RunRow::from).collect();

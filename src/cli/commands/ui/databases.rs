@@ -13,7 +13,7 @@ use crate::api::experiment::status::RunOutcome;
 use crate::cli::commands::backups::default_rule;
 use crate::cli::commands::backups::report::DatabaseBackups;
 use crate::cli::commands::databases::report::DatabaseReport;
-use crate::cli::commands::report::coverage::{Coverage, LastResult};
+use crate::cli::commands::report::coverage::LastResult;
 use crate::cli::commands::risks::RisksReport;
 use crate::cli::commands::status::chaos::rows as chaos_rows;
 use crate::guard::policy::Enforcement;
@@ -21,6 +21,7 @@ use crate::model::assessment::Start;
 use crate::model::assessment::{Assessment, Health, Loss};
 use crate::model::inventory::{Group, GroupId, Inventory, PodId, Writer};
 use crate::operators::DatabaseOperator;
+use crate::risk::Coverage;
 use crate::risk::{Reason, Severity};
 
 const MAX_RECENT_RUNS: usize = 5;

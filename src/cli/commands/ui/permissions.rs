@@ -18,8 +18,9 @@ use crate::api::policy::GROUP;
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::dynamic::{DynamicClient, with_timeout};
 use crate::cluster::k8s::resources::of_kind;
-use crate::cluster::k8s::stored_runs::{RUN_KIND, StoredRun};
+use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::cluster::k8s::watch::Mirror;
+use crate::run::sanctioned::RUN_KIND;
 
 const REVIEWS_PATH: &str = "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews";
 /// Age at which a check is repeated.

@@ -27,13 +27,14 @@ use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::records::{NO_HISTORY, RecordParser, Records, not_installed};
 use crate::cli::inputs::team;
 use crate::cluster::k8s::dynamic::DynamicClient;
-use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND};
+use crate::cluster::k8s::stored_runs::EMERGENCY_STOP;
 use crate::cluster::k8s::view::ViewSource as _;
 use crate::cluster::k8s::watch::{Mirror, Watch, namespaced_client};
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Origin;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
+use crate::run::sanctioned::RUN_KIND;
 use crate::run::suite;
 use crate::run::supervise::existing::ExistingChaos;
 
@@ -141,7 +142,7 @@ impl Source {
         namespace: Option<String>,
     ) -> anyhow::Result<Self> {
         let mut client = access.client().await?;
-        let name = access.describe().await?;
+        let name = access.describe()?;
         let permissions = Permissions::new(client.clone());
         // The header of a page is not updated, so its emergency stop is checked before the first one.
         let (own, ()) = tokio::join!(team::namespace(&client, None), permissions.check_stops());

@@ -3,7 +3,8 @@
 use std::fmt::Write as _;
 
 use super::location::{FileLocation, RepoRoot};
-use super::{escape_invisible, unique};
+use super::unique;
+use crate::base::object::escape_invisible;
 use crate::base::object::escape_to_one_line;
 use crate::base::yaml::{Position, Positions};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};

@@ -9,7 +9,8 @@ use std::collections::BTreeMap;
 use std::fmt::Write as _;
 
 use super::location::FileLocation;
-use super::{Finding, Findings, KeyedFinding, Severity, escape_invisible};
+use super::{Finding, Findings, KeyedFinding, Severity};
+use crate::base::object::escape_invisible;
 use crate::cli::terminal::sanitize::escape_ci_commands;
 
 /// Number of annotations of each level that GitHub shows per step.

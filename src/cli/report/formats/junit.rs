@@ -3,7 +3,8 @@
 
 use std::fmt::Write as _;
 
-use super::{EntryStatus, Findings, ReportEntry, escape_invisible};
+use super::{EntryStatus, Findings, ReportEntry};
+use crate::base::object::escape_invisible;
 
 /// Some consumers sum up durations and fail on a case without one. A verdict takes negligible time.
 const TIME: &str = "time=\"0\"";

@@ -5,7 +5,8 @@ use std::cmp::Reverse;
 use std::fmt::Write as _;
 
 use super::explanations::explanation;
-use super::{EntryStatus, Finding, Findings, ReportEntry, escape_invisible, unique};
+use super::{EntryStatus, Finding, Findings, ReportEntry, unique};
+use crate::base::object::escape_invisible;
 use crate::cli::terminal::sanitize::escape_ci_commands;
 
 /// Maximum length of a comment in characters. GitHub accepts 65,536.

@@ -19,7 +19,6 @@ use std::io::{self, Write};
 use clap::ValueEnum;
 use clap::builder::PossibleValue;
 
-pub(crate) use crate::base::object::escape_invisible;
 use crate::base::stable_hash::stable_hash;
 use crate::cli::terminal::Format;
 pub(crate) use entry::{EntryStatus, Finding, ReportEntry, Severity};

@@ -3,7 +3,6 @@
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::fmt;
-use std::panic::{RefUnwindSafe, UnwindSafe};
 use std::sync::{Arc, LazyLock, OnceLock};
 use std::time::Duration;
 
@@ -77,10 +76,6 @@ pub(crate) struct Expression {
     /// Its program, and the inputs that it reads.
     program: OnceLock<Result<(Program, [bool; INPUTS]), Unreadable>>,
 }
-
-// A compiled program never changes, so a panic cannot corrupt it. `Inventory` was released as unwind safe.
-impl UnwindSafe for Expression {}
-impl RefUnwindSafe for Expression {}
 
 impl PartialEq for Expression {
     fn eq(&self, other: &Self) -> bool {

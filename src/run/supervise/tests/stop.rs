@@ -11,11 +11,10 @@ use crate::api::stop::{StopState, StoppedObject};
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, judge};
 use crate::guard::policy::{PolicySet, Reason};
+use crate::model::inventory::STOPPED_BY_STOP;
 use crate::run::state::STOP_REASON;
 use crate::run::supervise::attempt::{Attempt, StopError, StopErrorKind};
-use crate::run::supervise::stop::{
-    STOPPED_BY, STOPPED_BY_STOP, StopCause, StopMethod, kubectl_name,
-};
+use crate::run::supervise::stop::{STOPPED_BY, StopCause, StopMethod, kubectl_name};
 
 fn method(chaos: &Value) -> StopMethod {
     let cluster = Cluster::with(std::slice::from_ref(chaos));

@@ -9,7 +9,7 @@ mod report;
 mod results;
 mod status;
 
-pub(crate) use crate::admit::audit::{AuditContext, has_open_run, is_database, select_chaos};
+use crate::admit::audit::{AuditContext, has_open_run, is_database, select_chaos};
 pub(crate) use report::{AuditReport, limit_reports};
 pub use report::{REPORT_APIS, ReportApi, report_name};
 pub(crate) use results::{PolicyResult, ResultKind, backup_result, results};

@@ -8,9 +8,10 @@ use kube::Client;
 
 use super::emergency_stop::Stops;
 use crate::base::object::Object;
-use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, RUN_KIND, StoredRun};
+use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, StoredRun};
 use crate::cluster::k8s::watch::{Mirror, Objects};
 use crate::run::sanctioned::KIND;
+use crate::run::sanctioned::RUN_KIND;
 
 /// Interval at which EmergencyStops are listed while a fault may be in effect, so that a stop takes
 /// effect even if the watch is silent.

@@ -12,6 +12,7 @@ use crate::cluster::k8s::stored_runs;
 use crate::cluster::k8s::stored_runs::{LoadedRun, StoredRun, chaos_object_ref, firebreak_ref};
 use crate::model::inventory::Inventory;
 use crate::run::effect::RunEffect;
+use crate::run::sanctioned::RUN_KIND;
 use crate::run::state::FINALIZER;
 use crate::run::suite::SUITE_LABEL;
 use crate::run::{target, tool};
@@ -246,7 +247,7 @@ impl Scheduler {
 
     /// Sets `spec.abort` on a run, as a user would.
     pub(super) async fn abort(&self, namespace: &str, name: &str) -> Result<(), ApiError> {
-        let it = firebreak_ref(stored_runs::RUN_KIND, namespace, name);
+        let it = firebreak_ref(RUN_KIND, namespace, name);
         let patch = json!({"spec": {"abort": true}});
         self.client.patch(&it, &patch).await
     }

@@ -24,12 +24,13 @@ use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::ApiError;
-use crate::cluster::k8s::stored_runs::{LoadedRun, RUN_KIND, StoredRun, firebreak_ref};
+use crate::cluster::k8s::stored_runs::{LoadedRun, StoredRun, firebreak_ref};
 use crate::model::inventory::Inventory;
 use crate::run::advance::{DURATION_OVER, advance_with};
 use crate::run::clients::ClientView;
 use crate::run::effect::RunEffect;
 use crate::run::observed::Observed;
+use crate::run::sanctioned::RUN_KIND;
 use crate::run::{Step, advance, target};
 use crate::server::controller::queue::Requeue;
 

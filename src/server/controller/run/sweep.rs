@@ -17,11 +17,12 @@ use crate::base::calendar::format_age;
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::PROGRAM_LABELS;
 use crate::cluster::k8s::dynamic::ApiError;
-use crate::cluster::k8s::stored_runs::{RUN_KIND, StoredRun, created, firebreak_ref};
+use crate::cluster::k8s::stored_runs::{StoredRun, created, firebreak_ref};
 use crate::model::inventory::RESTORE_DRILL_LABEL;
 use crate::run::pin;
 use crate::run::pin::{RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
 use crate::run::restore::{Scratch, orphaned_job};
+use crate::run::sanctioned::RUN_KIND;
 use crate::server::controller::passes::{Pace, Passes};
 use crate::server::controller::queue::Requeue;
 

@@ -11,11 +11,12 @@ use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
 use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
-use crate::cluster::k8s::stored_runs::{RUN_KIND, StoredRun, chaos_object_ref, firebreak_ref};
+use crate::cluster::k8s::stored_runs::{StoredRun, chaos_object_ref, firebreak_ref};
 use crate::guard::judge::{self, Verdict};
 use crate::guard::policy::Reason;
 use crate::run::pin;
 use crate::run::pin::{FENCE_ANNOTATION, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
+use crate::run::sanctioned::RUN_KIND;
 use crate::server::webhook::deadline::within;
 
 /// Field path of the label that names the run of an object.

@@ -5,11 +5,12 @@ mod log;
 use std::sync::Arc;
 use std::time::Duration;
 
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cli::inputs::examples::now;
 use firebreak::cluster::k8s::client::{ClientOptions, ConfigSource, connect};
 use firebreak::cluster::k8s::retry::retrying_client;
-use firebreak::cluster::k8s::view::{View, ViewSource as _};
+use firebreak::cluster::k8s::view::ViewSource as _;
 use firebreak::cluster::k8s::watch::{
     ServedKind, Watch, WatchSettings, WatchState, WatchStatus, read,
 };

@@ -7,15 +7,15 @@ use axum::body::Body;
 use axum::http::{Request, StatusCode};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use firebreak::admit::view::View;
 use firebreak::chaos::Accounts;
 use firebreak::cluster::k8s::backup::Injector;
 use firebreak::cluster::k8s::backup_cache::BackupCache;
-use firebreak::cluster::k8s::view::{View, ViewSource};
+use firebreak::cluster::k8s::view::ViewSource;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::Inventory;
-use firebreak::server::webhook::handlers::{
-    MutatingWebhook, ValidatingWebhook, mutate_router, validate_router,
-};
+use firebreak::server::webhook::handlers::{ValidatingWebhook, validate_router};
+use firebreak::server::webhook::mutation::{MutatingWebhook, mutate_router};
 use http_body_util::BodyExt as _;
 use serde_json::{Value, json};
 use tower::ServiceExt as _;

@@ -8,6 +8,8 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 use std::time::Duration;
 
+use firebreak::admit::view::View;
+use firebreak::admit::view::judge_with_reservations;
 use firebreak::base::object::Object;
 use firebreak::base::pseudonymize::Pseudonymizer;
 use firebreak::base::request::{Request, User};
@@ -17,7 +19,6 @@ use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::config::RecordingConfig;
 use firebreak::cluster::k8s::review;
-use firebreak::cluster::k8s::view::View;
 use firebreak::cluster::k8s::watch::policies;
 use firebreak::cluster::telemetry::metrics::metrics;
 use firebreak::guard::judge::{Decision, judge};
@@ -25,7 +26,6 @@ use firebreak::guard::ledger::build_reservation;
 use firebreak::model::inventory::{ClusterCache, Inventory};
 use firebreak::server::recording::{JudgeInputs, RecordedReview, Recorder, VerdictInputs};
 use firebreak::server::webhook::handlers::ValidatingWebhook;
-use firebreak::server::webhook::reservations::judge_with_reservations;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

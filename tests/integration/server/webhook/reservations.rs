@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
 use firebreak::cluster::k8s::ledger_store::{
     KubeLedgerStore, LedgerStore, StoreError, VersionedLedger,
 };
-use firebreak::cluster::k8s::view::View;
 use firebreak::cluster::telemetry::metrics::metrics;
 use firebreak::guard::judge::{Decision, Verdict, judge};
 use firebreak::guard::ledger::{Ledger, Reservation, State, TENTATIVE_TIMEOUT, pod_health, settle};

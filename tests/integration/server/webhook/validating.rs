@@ -8,12 +8,12 @@ use std::time::Duration;
 
 use axum::body::Body;
 use axum::http::{Request, StatusCode};
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::connections::ListenerPhase;

@@ -4,7 +4,7 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
 use fastrand::Rng;
-use firebreak::cluster::k8s::view::View;
+use firebreak::admit::view::View;
 use firebreak::guard::judge::Decision;
 use serde_json::{Value, json};
 

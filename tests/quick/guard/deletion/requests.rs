@@ -1,6 +1,6 @@
 //! Which requests destroy data, and which keep it.
 
-use firebreak::cluster::k8s::view::View;
+use firebreak::admit::view::View;
 use firebreak::model::inventory::Inventory;
 use serde_json::{Value, json};
 

@@ -1,9 +1,9 @@
 //! Builds databases with their volumes, and judges requests as the webhook does.
 
+use firebreak::admit::view::View;
+use firebreak::admit::view::judge_with_reservations;
 use firebreak::cluster::k8s::review;
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::judge::{Decision, Verdict};
-use firebreak::server::webhook::reservations::judge_with_reservations;
 use serde_json::{Value, json};
 
 use crate::support::objects::{blast_radius_policy, merged, namespace, owned_by};

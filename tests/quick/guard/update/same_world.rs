@@ -3,8 +3,8 @@
 //! `FIREBREAK_CASES` and `FIREBREAK_SEED` set the number of cases and the first seed.
 
 use fastrand::Rng;
+use firebreak::admit::view::View;
 use firebreak::base::object::Object;
-use firebreak::cluster::k8s::view::View;
 use firebreak::guard::judge::{Decision, Verdict};
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};

@@ -7,9 +7,9 @@ use fastrand::Rng;
 use firebreak::api::policy::GROUP;
 use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request};
-use firebreak::cli::commands::snapshot::to_yaml;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::cli::terminal::yaml_text::to_yaml;
 use firebreak::guard::judge::{Decision, Verdict, judge};
 use firebreak::model::inventory::{
     ClusterCache, Inventory, families, trim_for_recording, watched_group_kinds, watched_kinds,
