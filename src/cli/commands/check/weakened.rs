@@ -16,7 +16,7 @@ use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_candidates::{PolicySource, as_enforced};
 use crate::cli::inputs::repository::RepositoryObjects;
-use crate::guard::policy::Enforcement;
+use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Returns the policies and Exemptions that apply in a cluster, each at its file if it has one.
 fn applied<'c>(cluster: &'c ClusterVerdicts, elsewhere: &SourceLocation) -> Vec<Located<'c>> {
@@ -131,6 +131,7 @@ impl Gate<'_> {
             &objects.placed,
             self.enforcement_of_edition(),
         ));
+        found.extend(self.without_readable_base(clusters));
         found.extend(self.wider_exemptions(clusters));
         found.extend(self.weakened_project()?);
         self.apply_project_reason(&mut found);
@@ -139,6 +140,32 @@ impl Gate<'_> {
             found.push(hidden);
         }
         Ok(found)
+    }
+
+    /// Reports the policies in files that cannot be read at the base. Nothing shows that they are as strict as before.
+    fn without_readable_base(&self, clusters: &[ClusterVerdicts]) -> Vec<LocatedVerdict> {
+        let failed = self.objects.set.failures.iter().map(|failure| &failure.file);
+        let unrendered = self.objects.unrendered.iter().map(|input| &input.file);
+        let mut unread_files: BTreeSet<&String> = failed.chain(unrendered).collect();
+
+        let mut found = Vec::new();
+        for manifest in clusters.iter().flat_map(|cluster| cluster.written.manifests()) {
+            let mut source = SourceLocation::from(manifest);
+            self.base.checkout.rename(&mut source.file);
+            // One finding for each file is enough, however many policies and clusters it has.
+            if !manifest.object.is(GROUP, POLICY) || !unread_files.remove(&source.file) {
+                continue;
+            }
+
+            let violation = Violation {
+                message: "its file cannot be read at the base, so the change is not known to keep the policy as strict".to_owned(),
+                remedy: "if that is meant, give .firebreak.yaml a new reason, as `relaxedBecause: REASON`".to_owned(),
+                enforcement: self.enforcement_of_edition(),
+                ..Violation::new(Reason::PolicyWeakened)
+            };
+            found.push(LocatedVerdict::at(source, finding(&manifest.object, violation)));
+        }
+        found
     }
 
     /// Compares the policies that are named or among the checked files.

@@ -142,3 +142,24 @@ fn risks_says_that_a_database_is_shut_down() {
     );
     assert_output(&risks(), 0, &["orders is shut down"]);
 }
+
+#[test]
+fn policy_whose_file_cannot_be_read_at_the_base_counts_as_weakened() {
+    let policy = |max_duration: &str, note: &str| {
+        format!(
+            "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
+             metadata: {{name: short, annotations: {{note: \"{note}\"}}}}\n\
+             spec: {{limits: {{maxDuration: {max_duration}}}}}\n"
+        )
+    };
+    let repository = repository();
+    // kubectl applies a file with this line separator, and firebreak rejects it.
+    repository.0.add("short.yaml", &policy("1m", "one\u{2028}two"));
+    repository.commit();
+
+    repository.0.add("short.yaml", &policy("9m", "one two"));
+    assert_output(&gate(&repository), 1, &["PolicyWeakened", "cannot be read at the base"]);
+
+    repository.write(PROJECT, &project(&json!({"relaxedBecause": "the file is repaired"})));
+    assert_passes(&gate(&repository));
+}
