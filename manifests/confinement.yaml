@@ -1,4 +1,4 @@
-# Rules that the API server enforces without firebreak. They need Kubernetes 1.30 or later. See docs/reference/security.md.
+# Rules that the API server enforces without firebreak. See docs/reference/security.md.
 # Defaults are spelled out, so that applying this file again changes nothing.
 ---
 # Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. It limits a holder of the role
@@ -248,6 +248,86 @@ metadata:
     app.kubernetes.io/part-of: firebreak
 spec:
   policyName: firebreak-confinement
+  validationActions: [Deny]
+---
+# Keeps firebreak from gaining the permissions of a ServiceAccount, or of a node, through the pods that a run creates. The namespace
+# names the ServiceAccounts that runs may use, and firebreak cannot change a namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-run-accounts
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-firebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [batch, k8s.mariadb.com, litmuschaos.io, postgresql.cnpg.io, pxc.percona.com]
+        resources: [chaosengines, clusters, jobs, perconaxtradbclusters, physicalbackups]
+        operations: [CREATE, UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    - name: listed
+      expression: namespaceObject.metadata.?annotations[?'firebreak.dev/run-accounts'].orValue('').split(',').map(name, name.trim())
+    # The ServiceAccounts that the stored object names, and those that the new one names.
+    - name: named
+      expression: |-
+        [oldObject, object].map(version, version == null ? dyn({}) : dyn(version.spec)).map(spec, [
+          spec.?serviceAccountName,
+          spec.?template.?spec.?serviceAccountName,
+          spec.?chaosServiceAccount,
+          spec.?backup.?serviceAccountName,
+          spec.?haproxy.?serviceAccountName,
+          spec.?proxysql.?serviceAccountName,
+          spec.?pxc.?serviceAccountName
+        ].map(name, string(name.orValue(''))))
+    - name: pod
+      expression: dyn(object.spec).?template.?spec.orValue({})
+    # The capabilities are those that the Pod Security level `baseline` allows.
+    - name: reachesNode
+      expression: |-
+        ['hostIPC', 'hostNetwork', 'hostPID'].exists(key, variables.pod[?key].orValue(false) == true) ||
+        variables.pod.?volumes.orValue([]).exists(volume, has(volume.hostPath)) ||
+        ['containers', 'initContainers'].exists(key, variables.pod[?key].orValue([]).exists(container,
+          container.?securityContext.?privileged.orValue(false) == true ||
+          container.?securityContext.?capabilities.?add.orValue([]).exists(capability, !(capability in [
+            'AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT'
+          ]))))
+    # Any pod may have the ServiceAccount `default`, so it needs no entry unless the pod reaches its node.
+    - name: needed
+      expression: |-
+        variables.named[1].filter(name, !(name in ['', 'default']) && !(name in variables.named[0])) +
+        (oldObject == null && variables.reachesNode && variables.named[1].all(name, name in ['', 'default']) ? ['default'] : [])
+    - name: unlisted
+      expression: variables.needed.filter(name, !(name in variables.listed) && !('*' in variables.listed))
+  validations:
+    - expression: size(variables.unlisted) == 0
+      messageExpression: >-
+        'firebreak may not use the ServiceAccount ' + string(variables.unlisted[0]) + (variables.reachesNode ? ' for a pod that reaches its node' : '') +
+        '; to allow that, add it to the list in the annotation firebreak.dev/run-accounts of the namespace ' + request.namespace
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-run-accounts
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-run-accounts
   validationActions: [Deny]
 ---
 # Keeps what an EmergencyStop has paused from being restarted while that stop exists. The webhook cannot do so while it is down.

@@ -22,6 +22,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: backupdefaults.firebreak.dev
 spec:
   group: firebreak.dev
@@ -401,6 +402,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: blastledgers.firebreak.dev
 spec:
   group: firebreak.dev
@@ -527,6 +529,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: blastradiuspolicies.firebreak.dev
 spec:
   group: firebreak.dev
@@ -1486,6 +1489,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: databaseprofiles.firebreak.dev
 spec:
   group: firebreak.dev
@@ -2132,6 +2136,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: emergencystops.firebreak.dev
 spec:
   group: firebreak.dev
@@ -2366,6 +2371,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: exemptions.firebreak.dev
 spec:
   group: firebreak.dev
@@ -2638,6 +2644,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: experimentruns.firebreak.dev
 spec:
   group: firebreak.dev
@@ -5747,6 +5754,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: experimentsuites.firebreak.dev
 spec:
   group: firebreak.dev
@@ -6182,6 +6190,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: historypages.firebreak.dev
 spec:
   group: firebreak.dev
@@ -6734,6 +6743,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: notificationroutes.firebreak.dev
 spec:
   group: firebreak.dev
@@ -7089,6 +7099,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: restoretests.firebreak.dev
 spec:
   group: firebreak.dev
@@ -7222,6 +7233,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: sanctionedexperiments.firebreak.dev
 spec:
   group: firebreak.dev
@@ -9564,6 +9576,52 @@ spec:
     storage: true
     subresources:
       status: {}
+# Keeps firebreak's CRDs, and with them the policies and the records, through a `kubectl delete` of the whole installation.
+# kubectl deletes in the order of the file, so this policy must come after the CRDs.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-keep-crds
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-of-firebreak
+      expression: oldObject.spec.group == 'firebreak.dev'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [apiextensions.k8s.io]
+        resources: [customresourcedefinitions]
+        operations: [DELETE]
+        apiVersions: ["*"]
+        scope: "*"
+  validations:
+    - expression: "'firebreak.dev/confirm-deletion' in oldObject.metadata.?annotations.orValue({})"
+      messageExpression: >-
+        'this CRD is kept, with your ' + string(oldObject.spec.names.plural) + '. If you are uninstalling firebreak, that is intended, and a second attempt would ' +
+        'delete them. To delete them now: kubectl annotate crd ' + string(oldObject.metadata.name) + ' firebreak.dev/confirm-deletion=records'
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-keep-crds
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-keep-crds
+  validationActions: [Deny]
 ---
 apiVersion: v1
 kind: ServiceAccount
@@ -10191,7 +10249,7 @@ rules:
 - apiGroups:
   - ""
   resourceNames:
-  - percona-backup-minio-credentials
+  - backup-credentials
   resources:
   - secrets
   verbs:
@@ -14736,7 +14794,7 @@ subjects:
 - kind: ServiceAccount
   name: firebreak
   namespace: firebreak
-# Rules that the API server enforces without firebreak. They need Kubernetes 1.30 or later. See docs/reference/security.md.
+# Rules that the API server enforces without firebreak. See docs/reference/security.md.
 # Defaults are spelled out, so that applying this file again changes nothing.
 ---
 # Limits the writes of firebreak's ServiceAccount to fields and objects, which RBAC cannot do. It limits a holder of the role
@@ -14986,6 +15044,86 @@ metadata:
     app.kubernetes.io/part-of: firebreak
 spec:
   policyName: firebreak-confinement
+  validationActions: [Deny]
+---
+# Keeps firebreak from gaining the permissions of a ServiceAccount, or of a node, through the pods that a run creates. The namespace
+# names the ServiceAccounts that runs may use, and firebreak cannot change a namespace.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-run-accounts
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-firebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [batch, k8s.mariadb.com, litmuschaos.io, postgresql.cnpg.io, pxc.percona.com]
+        resources: [chaosengines, clusters, jobs, perconaxtradbclusters, physicalbackups]
+        operations: [CREATE, UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    - name: listed
+      expression: namespaceObject.metadata.?annotations[?'firebreak.dev/run-accounts'].orValue('').split(',').map(name, name.trim())
+    # The ServiceAccounts that the stored object names, and those that the new one names.
+    - name: named
+      expression: |-
+        [oldObject, object].map(version, version == null ? dyn({}) : dyn(version.spec)).map(spec, [
+          spec.?serviceAccountName,
+          spec.?template.?spec.?serviceAccountName,
+          spec.?chaosServiceAccount,
+          spec.?backup.?serviceAccountName,
+          spec.?haproxy.?serviceAccountName,
+          spec.?proxysql.?serviceAccountName,
+          spec.?pxc.?serviceAccountName
+        ].map(name, string(name.orValue(''))))
+    - name: pod
+      expression: dyn(object.spec).?template.?spec.orValue({})
+    # The capabilities are those that the Pod Security level `baseline` allows.
+    - name: reachesNode
+      expression: |-
+        ['hostIPC', 'hostNetwork', 'hostPID'].exists(key, variables.pod[?key].orValue(false) == true) ||
+        variables.pod.?volumes.orValue([]).exists(volume, has(volume.hostPath)) ||
+        ['containers', 'initContainers'].exists(key, variables.pod[?key].orValue([]).exists(container,
+          container.?securityContext.?privileged.orValue(false) == true ||
+          container.?securityContext.?capabilities.?add.orValue([]).exists(capability, !(capability in [
+            'AUDIT_WRITE', 'CHOWN', 'DAC_OVERRIDE', 'FOWNER', 'FSETID', 'KILL', 'MKNOD', 'NET_BIND_SERVICE', 'SETFCAP', 'SETGID', 'SETPCAP', 'SETUID', 'SYS_CHROOT'
+          ]))))
+    # Any pod may have the ServiceAccount `default`, so it needs no entry unless the pod reaches its node.
+    - name: needed
+      expression: |-
+        variables.named[1].filter(name, !(name in ['', 'default']) && !(name in variables.named[0])) +
+        (oldObject == null && variables.reachesNode && variables.named[1].all(name, name in ['', 'default']) ? ['default'] : [])
+    - name: unlisted
+      expression: variables.needed.filter(name, !(name in variables.listed) && !('*' in variables.listed))
+  validations:
+    - expression: size(variables.unlisted) == 0
+      messageExpression: >-
+        'firebreak may not use the ServiceAccount ' + string(variables.unlisted[0]) + (variables.reachesNode ? ' for a pod that reaches its node' : '') +
+        '; to allow that, add it to the list in the annotation firebreak.dev/run-accounts of the namespace ' + request.namespace
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-run-accounts
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-run-accounts
   validationActions: [Deny]
 ---
 # Keeps what an EmergencyStop has paused from being restarted while that stop exists. The webhook cannot do so while it is down.
@@ -15333,6 +15471,229 @@ spec:
   policyName: firebreak-webhook-owner
   paramRef: {name: firebreak, parameterNotFoundAction: Allow}
   validationActions: [Deny]
+# Lets firebreak set a PersistentVolume to Retain, and nothing else.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-volumes
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-firebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [""]
+        resources: [persistentvolumes]
+        operations: [UPDATE]
+        apiVersions: ["*"]
+        scope: "*"
+  variables:
+    # Each entry has the old and the new version of a map, and the keys in which they may differ.
+    - name: parts
+      expression: |-
+        [
+          [dyn(oldObject.spec), dyn(object.spec), dyn(['persistentVolumeReclaimPolicy'])],
+          [dyn(oldObject.metadata), dyn(object.metadata), dyn(['annotations', 'generation', 'managedFields', 'resourceVersion'])],
+          [dyn(oldObject.metadata.?annotations.orValue({})), dyn(object.metadata.?annotations.orValue({})), dyn(['firebreak.dev/first-reclaim-policy'])]
+        ]
+  validations:
+    - expression: object.spec.persistentVolumeReclaimPolicy == 'Retain'
+      message: firebreak may set the reclaim policy of a volume only to Retain
+      reason: Forbidden
+    - expression: |-
+        object.metadata.?annotations[?'firebreak.dev/first-reclaim-policy'].orValue('') == oldObject.spec.persistentVolumeReclaimPolicy
+      message: firebreak must record the reclaim policy that a volume had
+      reason: Forbidden
+    - expression: |-
+        variables.parts.all(part,
+          part[0].all(key, key in part[2] || key in part[1] && part[1][key] == part[0][key]) &&
+          part[1].all(key, key in part[2] || key in part[0]))
+      message: firebreak may change only the reclaim policy of a volume, and its own annotation
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-volumes
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-volumes
+  validationActions: [Deny]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: firebreak-volumes
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+rules:
+  - apiGroups: [""]
+    resources: [persistentvolumes]
+    verbs: [patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: firebreak-volumes
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: firebreak-volumes
+subjects:
+  - kind: ServiceAccount
+    name: firebreak
+    namespace: firebreak
+# What firebreak may do in a namespace with the label firebreak.dev/runs=enabled.
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: firebreak-run-access
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+aggregationRule:
+  clusterRoleSelectors:
+    - matchLabels: {firebreak.dev/aggregate-to-runs: "true"}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: firebreak-run-probes
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+    firebreak.dev/aggregate-to-runs: "true"
+rules:
+  - {apiGroups: [""], resources: [configmaps, secrets], verbs: [get]}
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: firebreak-run-targets
+  namespace: firebreak
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: firebreak
+  policyTypes: [Egress]
+  egress:
+    - to:
+        - namespaceSelector:
+            matchLabels: {firebreak.dev/runs: enabled}
+# Lets firebreak bind the role firebreak-run-access to itself, and only where the namespace has the label.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: firebreak-run-bindings
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  failurePolicy: Fail
+  matchConditions:
+    - name: is-firebreak
+      expression: request.userInfo.username == 'system:serviceaccount:firebreak:firebreak'
+  matchConstraints:
+    matchPolicy: Equivalent
+    namespaceSelector: {}
+    objectSelector: {}
+    resourceRules:
+      - apiGroups: [rbac.authorization.k8s.io]
+        resources: [rolebindings]
+        operations: [CREATE]
+        apiVersions: ["*"]
+        scope: "*"
+  validations:
+    - expression: namespaceObject.metadata.?labels[?'firebreak.dev/runs'].orValue('') == 'enabled'
+      message: firebreak may bind a role only in a namespace with the label firebreak.dev/runs=enabled
+      reason: Forbidden
+    - expression: |-
+        object.metadata.name == 'firebreak-run-access' && !has(object.metadata.finalizers) &&
+        object.roleRef.kind == 'ClusterRole' && object.roleRef.name == 'firebreak-run-access' &&
+        object.subjects.all(subject, subject.kind == 'ServiceAccount' &&
+          request.userInfo.username.split(':') == ['system', 'serviceaccount', string(subject.namespace), string(subject.name)])
+      message: firebreak may bind only the role firebreak-run-access, and only to itself
+      reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: firebreak-run-bindings
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+spec:
+  policyName: firebreak-run-bindings
+  validationActions: [Deny]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: firebreak-run-bindings
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+rules:
+  - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], verbs: [create]}
+  - {apiGroups: [rbac.authorization.k8s.io], resources: [rolebindings], resourceNames: [firebreak-run-access], verbs: [delete]}
+  - {apiGroups: [rbac.authorization.k8s.io], resources: [clusterroles], resourceNames: [firebreak-run-access], verbs: [bind]}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: firebreak-run-bindings
+  annotations:
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: firebreak-run-bindings
+subjects:
+  - kind: ServiceAccount
+    name: firebreak
+    namespace: firebreak
 ---
 apiVersion: v1
 kind: ConfigMap
@@ -17049,3 +17410,3120 @@ webhooks:
     scope: Namespaced
   sideEffects: None
   timeoutSeconds: 2
+# Generated; do not edit. Also printed by `firebreak manifests`.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  annotations:
+    admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-deletions
+webhooks:
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: "!has(oldObject.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  matchPolicy: Equivalent
+  name: delete.pod.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - v1
+    operations:
+    - DELETE
+    resources:
+    - pods
+    scope: Namespaced
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 1
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: evict.pod.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - v1
+    operations:
+    - CREATE
+    resources:
+    - pods/eviction
+    scope: Namespaced
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 1
+# Generated; do not edit. Also printed by `firebreak manifests`.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingWebhookConfiguration
+metadata:
+  annotations:
+    admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-data
+webhooks:
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username in [\"system:apiserver\",\"system:kube-controller-manager\",\"system:serviceaccount:kube-system:ephemeral-volume-controller\",\"system:serviceaccount:kube-system:generic-garbage-collector\",\"system:serviceaccount:kube-system:namespace-controller\",\"system:serviceaccount:kube-system:persistent-volume-binder\",\"system:serviceaccount:kube-system:statefulset-controller\"])"
+    name: not-housekeeping
+  - expression: "!has(oldObject.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  - expression: "!(oldObject.metadata.name.startsWith('restore-') && has(oldObject.metadata.labels) && 'firebreak.dev/restore-drill' in oldObject.metadata.labels)"
+    name: not-a-scratch-instance
+  matchPolicy: Equivalent
+  name: delete.resource.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - mariadbs
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconapgclusters
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - clusters
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconaxtradbclusters
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username in [\"system:apiserver\",\"system:kube-controller-manager\",\"system:serviceaccount:kube-system:ephemeral-volume-controller\",\"system:serviceaccount:kube-system:generic-garbage-collector\",\"system:serviceaccount:kube-system:namespace-controller\",\"system:serviceaccount:kube-system:persistent-volume-binder\",\"system:serviceaccount:kube-system:statefulset-controller\"])"
+    name: not-housekeeping
+  - expression: "!has(oldObject.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  matchPolicy: Equivalent
+  name: delete.data.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - namespaces
+    - persistentvolumeclaims
+    - persistentvolumes
+    scope: "*"
+  - apiGroups:
+    - apiextensions.k8s.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - customresourcedefinitions
+    scope: "*"
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - statefulsets
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - blastradiuspolicies
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - databases
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - backups
+    - databases
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconaservermysqlbackups
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconaservermongodbbackups
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - perconaxtradbclusterbackups
+    scope: "*"
+  - apiGroups:
+    - snapshot.storage.k8s.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - volumesnapshots
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "oldObject == null || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec || [\"postgres-operator.crunchydata.com/pgbackrest-restore\",\"pgv2.percona.com/pgbackrest-restore\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+    name: may-destroy-data
+  matchPolicy: Equivalent
+  name: update.data.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - statefulsets/scale
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - databases
+    - mariadbs
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconapgclusters
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    - databases
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaxtradbclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username in [\"system:apiserver\",\"system:kube-controller-manager\",\"system:serviceaccount:kube-system:ephemeral-volume-controller\",\"system:serviceaccount:kube-system:generic-garbage-collector\",\"system:serviceaccount:kube-system:namespace-controller\",\"system:serviceaccount:kube-system:persistent-volume-binder\",\"system:serviceaccount:kube-system:statefulset-controller\"])"
+    name: not-housekeeping
+  matchPolicy: Equivalent
+  name: create.restore.firebreak.dev
+  rules:
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - databases
+    - restores
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconapgrestores
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - databases
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaservermysqlrestores
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaservermongodbrestores
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaxtradbclusterrestores
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  name: ping.data.firebreak.dev
+  objectSelector:
+    matchLabels:
+      firebreak.dev/ping: data
+  rules:
+  - apiGroups:
+    - firebreak.dev
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - emergencystops
+    scope: Cluster
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: >-
+      has(oldObject.metadata.annotations) && 'firebreak.dev/first-reclaim-policy' in
+      oldObject.metadata.annotations && oldObject.spec.persistentVolumeReclaimPolicy ==
+      'Retain' && has(oldObject.spec.claimRef) &&
+      (object.spec.persistentVolumeReclaimPolicy != 'Retain' || !has(object.spec.claimRef) ||
+      !has(object.spec.claimRef.namespace) || object.spec.claimRef.namespace != oldObject.spec.claimRef.namespace)
+    name: frees-a-kept-volume
+  matchPolicy: Equivalent
+  name: update.volume.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - persistentvolumes
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  matchPolicy: Equivalent
+  name: create.resource.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mariadbs
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconapgclusters
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - clusters
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - perconaxtradbclusters
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: >-
+      (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) &&
+      object.spec != oldObject.spec
+    name: spec-changed
+  matchPolicy: Equivalent
+  name: update.resource.firebreak.dev
+  rules:
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - backups
+    - physicalbackups
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - scheduledbackups
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: >-
+      request.resource.group != 'apps' || !has(object.spec) ||
+      !has(object.spec.replicas) || !has(oldObject.spec) || !has(oldObject.spec.replicas) ||
+      oldObject.spec.replicas == 1
+    name: may-harm
+  matchPolicy: Equivalent
+  name: update.scale.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresqls/scale
+    scope: "*"
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - deployments/scale
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs/scale
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - innodbclusters/scale
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconapgclusters/scale
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresclusters/scale
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters/scale
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermysqls/scale
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermongodbs/scale
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaxtradbclusters/scale
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: "!has(oldObject.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  matchPolicy: Equivalent
+  name: delete.support.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - nodes
+    scope: "*"
+  - apiGroups:
+    - batch
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - cronjobs
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - backups
+    - physicalbackups
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - scheduledbackups
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: "!has(oldObject.metadata.deletionTimestamp)"
+    name: not-being-deleted
+  matchPolicy: Equivalent
+  name: delete.operator.firebreak.dev
+  objectSelector:
+    matchExpressions:
+    - key: app.kubernetes.io/name
+      operator: In
+      values:
+      - cloudnative-pg
+      - mariadb-operator
+      - mysql-operator
+      - percona-postgresql-operator
+      - percona-server-mongodb-operator
+      - percona-server-mysql-operator
+      - percona-xtradb-cluster-operator
+      - pg-operator
+      - pgo
+      - postgres-operator
+      - ps-operator
+      - psmdb-operator
+      - pxc-operator
+  rules:
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - DELETE
+    resources:
+    - deployments
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(oldObject == null || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec || [\"postgres-operator.crunchydata.com/pgbackrest-restore\",\"pgv2.percona.com/pgbackrest-restore\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) && [\"cnpg.io/fencedInstances\",\"cnpg.io/hibernation\",\"cnpg.io/reconciliationLoop\",\"kubectl.kubernetes.io/restartedAt\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+    name: pauses-or-restarts
+  matchPolicy: Equivalent
+  name: update.annotations.firebreak.dev
+  rules:
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconapgclusters
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - perconaxtradbclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Fail
+  matchConditions:
+  - expression: >-
+      has(object.metadata.annotations) &&
+      ["firebreak.dev/deletion-confirmed-at","firebreak.dev/deletion-confirmed-by"].exists(key, key in object.metadata.annotations)
+    name: is-signed
+  - expression: "[\"firebreak.dev/confirm-deletion\",\"firebreak.dev/deletion-confirmed-at\",\"firebreak.dev/deletion-confirmed-by\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+    name: changes-a-confirmation
+  matchPolicy: Equivalent
+  name: sign.confirmation.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - namespaces
+    - persistentvolumeclaims
+    - persistentvolumes
+    scope: "*"
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - apiextensions.k8s.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - customresourcedefinitions
+    scope: "*"
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - statefulsets
+    scope: "*"
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - databases
+    - mariadbs
+    - restores
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconapgclusters
+    - perconapgrestores
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - backups
+    - clusters
+    - databases
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconaservermysqlbackups
+    - perconaservermysqlrestores
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconaservermongodbbackups
+    - perconaservermongodbrestores
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconaxtradbclusterbackups
+    - perconaxtradbclusterrestores
+    - perconaxtradbclusters
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - snapshot.storage.k8s.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - volumesnapshots
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 3
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata:
+  annotations:
+    admissions.enforcer/disabled: "true"
+    argocd.argoproj.io/sync-wave: "-2"
+  labels:
+    app.kubernetes.io/name: firebreak
+    app.kubernetes.io/part-of: firebreak
+  name: firebreak-data
+webhooks:
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /mutate/confirmations
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "[\"firebreak.dev/approve-deletion\",\"firebreak.dev/confirm-deletion\",\"firebreak.dev/deletion-confirmed-at\",\"firebreak.dev/deletion-confirmed-by\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
+    name: changes-a-confirmation
+  matchPolicy: Equivalent
+  name: confirm.resource.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - namespaces
+    - persistentvolumeclaims
+    - persistentvolumes
+    scope: "*"
+  - apiGroups:
+    - acid.zalan.do
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - postgresqls
+    scope: "*"
+  - apiGroups:
+    - apiextensions.k8s.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - customresourcedefinitions
+    scope: "*"
+  - apiGroups:
+    - apps
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - statefulsets
+    scope: "*"
+  - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - foundationdbclusters
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - petsets
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clusters
+    - components
+    scope: "*"
+  - apiGroups:
+    - barmancloud.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - objectstores
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - cassandradatacenters
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - cephclusters
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clickhousekeeperinstallations
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clickhouseinstallations
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - redpandas
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - clusters
+    - pdgroups
+    - pds
+    - tikvgroups
+    - tikvs
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - strimzipodsets
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - crdbclusters
+    - crdbnodes
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - redisfailovers
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - dragonflies
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - elasticsearches
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdclusters
+    - etcdmembers
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - k8s.mariadb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - databases
+    - mariadbs
+    - restores
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - k8ssandraclusters
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - kafkanodepools
+    - kafkas
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - mariadbs
+    - mongodbs
+    - mssqlservers
+    - mysqls
+    - postgreses
+    - redises
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - tenants
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - mysqlclusters
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - mongodbcommunity
+    scope: "*"
+  - apiGroups:
+    - mysql.oracle.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - innodbclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - opensearchclusters
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdclusters
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - vlclusters
+    - vmclusters
+    scope: "*"
+  - apiGroups:
+    - pgv2.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconapgclusters
+    - perconapgrestores
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - tidbclusters
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - etcdlockservers
+    - vitesscells
+    - vitessclusters
+    - vitesskeyspaces
+    - vitessshards
+    scope: "*"
+  - apiGroups:
+    - postgres-operator.crunchydata.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - postgresclusters
+    scope: "*"
+  - apiGroups:
+    - postgresql.cnpg.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - backups
+    - clusters
+    - databases
+    scope: "*"
+  - apiGroups:
+    - ps.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconaservermysqlbackups
+    - perconaservermysqlrestores
+    - perconaservermysqls
+    scope: "*"
+  - apiGroups:
+    - psmdb.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconaservermongodbbackups
+    - perconaservermongodbrestores
+    - perconaservermongodbs
+    scope: "*"
+  - apiGroups:
+    - pxc.percona.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - perconaxtradbclusterbackups
+    - perconaxtradbclusterrestores
+    - perconaxtradbclusters
+    scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - rabbitmqclusters
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - redis
+    - redisclusters
+    - redisreplications
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - scyllaclusters
+    - scylladbdatacenters
+    scope: "*"
+  - apiGroups:
+    - snapshot.storage.k8s.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - volumesnapshots
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - sgclusters
+    - sgshardedclusters
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - valkeyclusters
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - instancesets
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - zookeeperclusters
+    scope: "*"
+  sideEffects: None
+  timeoutSeconds: 3

@@ -15,9 +15,13 @@ resources:
   - crds/notificationroutes.yaml
   - crds/restoretests.yaml
   - crds/sanctionedexperiments.yaml
+  - keep-crds.yaml
   - serviceaccount.yaml
   - rbac.yaml
   - confinement.yaml
+  - volumes.yaml
+  - run-access.yaml
+  - run-bindings.yaml
   - configmap.yaml
   - service.yaml
   - quota.yaml
@@ -26,3 +30,5 @@ resources:
   - deployment.yaml
   - webhooks.yaml
   - backups.yaml
+  - guard-pods.yaml
+  - guard-data.yaml

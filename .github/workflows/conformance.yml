@@ -66,7 +66,7 @@ jobs:
       - name: Install firebreak
         run: |
           helm install firebreak manifests/chart --namespace firebreak --create-namespace --wait \
-            --values manifests/chart/values-recommended.yaml --set image.tag=conformance
+            --set image.tag=conformance
       - name: Run the scenarios
         env:
           CONFORMANCE_KUBECONFIG: /tmp/conformance/kubeconfig

@@ -1,4 +1,4 @@
-# For GKE Autopilot, after values-recommended.yaml. It follows Google's documented rules, and is UNTESTED on Autopilot.
+# For GKE Autopilot. It follows Google's documented rules, and is UNTESTED on Autopilot.
 
 # Autopilot rejects mutating webhooks and admission policies that name nodes, volumes or a wildcard.
 gkeAutopilot: true

@@ -1,4 +1,7 @@
-# The defaults match manifests/install.yaml. Start from values-recommended.yaml, which turns every guard on.
+# The defaults turn every guard on, and match manifests/install.yaml.
+
+# Do not set this. Without it the chart refuses an upgrade, because `--reuse-values` has then kept an older chart's defaults.
+defaultsVersion: 2
 
 image:
   # Name of the image, with its registry.
@@ -83,12 +86,10 @@ webhooks:
   failurePolicy: Fail
   # Timeout for chaos objects and policies. Updates and workloads have shorter, fixed timeouts.
   timeoutSeconds: 5
-  # Requires Kubernetes 1.30 or later. If false, the API server sends requests unfiltered, which only adds traffic.
-  matchConditions: true
-  # Also validate deletions and evictions of pods; see docs/reference/webhooks.md.
-  guardPods: false
-  # Also validate the requests that destroy the data of a database. A policy must set spec.deletions; see docs/guides/deletions.md.
-  guardData: false
+  # Judge deletions and evictions of pods. If false, `kubectl delete pod` or a drain can take a primary or a quorum; see docs/reference/webhooks.md.
+  guardPods: true
+  # Judge the requests that destroy the data of a database, and its updates. If false, a prune or the deletion of a namespace is not judged; see docs/guides/deletions.md.
+  guardData: true
   # While firebreak is unavailable, Ignore admits those requests. Fail rejects them, and so the deletion of any namespace or claim.
   dataFailurePolicy: Ignore
   # Namespaces in which workloads are not validated unless labelled as chaos, in addition to kube-system,
@@ -104,19 +105,18 @@ backups:
   failurePolicy: Ignore
   # Timeout of the mutating webhook. Its API lookups can take up to two seconds.
   timeoutSeconds: 5
-  # Names of the backup storage Secrets that firebreak may read, in any namespace. List those that your BackupDefaults use.
-  secrets:
-    - percona-backup-minio-credentials
-  # Also let it read the Secrets named backup-credentials, which `firebreak init backup-defaults` uses.
-  readDefaultSecret: false
+  # Names of further Secrets that firebreak may read, in every namespace. List those that your BackupDefaults use.
+  secrets: []
+  # Let it read the Secrets named backup-credentials, which `firebreak init backup-defaults` uses.
+  readDefaultSecret: true
 
-# Unless a policy isolates teams, anyone who can write a SanctionedExperiment injects faults with this access; see docs/guides/teams.md.
 runs:
-  # Enable runs, probes, restore drills and suites in each namespace with the label firebreak.dev/runs=enabled.
-  byLabel: false
+  # Enable runs, probes, restore drills and suites in each namespace with the label firebreak.dev/runs=enabled. There, and nowhere else,
+  # firebreak may then delete pods, scale workloads, create chaos, Jobs and scratch databases, and read every Secret; see docs/install.md.
+  byLabel: true
   # Let runs cordon nodes, for the fault that drains one.
   nodes: false
-  # Names of the Secrets and ConfigMaps that probes may get where runs are enabled. Empty means all of them.
+  # Names of the Secrets and ConfigMaps that probes may get where runs are enabled. Empty means all of them. A run's Job can still mount any.
   probeSecrets: []
   # Let `exec` probes run commands in any pod of the namespaces where runs are enabled.
   probeExec: false
@@ -161,11 +161,8 @@ rbac:
   # Let firebreak end the chaos of other tools, for an EmergencyStop or a policy with `onBreach: Abort`. This allows it to
   # patch chaos objects, Jobs, CronJobs and Argo workflows, and to delete NetworkPolicies, in all namespaces.
   stopChaos: true
-  # On Kubernetes 1.30 or later, install the ValidatingAdmissionPolicies that limit what firebreak's ServiceAccount and roles may
-  # write, and that keep stopped chaos paused while firebreak is down; see docs/reference/security.md.
-  confine: true
-  # Let firebreak set volumes to Retain, for a policy with deletions.keepVolumes. Needs `confine`; see docs/guides/undelete.md.
-  keepVolumes: false
+  # Let firebreak set the volumes of databases to Retain, so that they outlast a deletion. They cost storage until you free them; see docs/guides/undelete.md.
+  keepVolumes: true
   # Add firebreak-team-viewer to the built-in ClusterRole view, and firebreak-author to edit; see docs/guides/teams.md.
   aggregateToDefaultRoles: false
   # Groups that get the role firebreak-on-call, which covers the runbook; see docs/guides/stopping.md.
@@ -183,5 +180,5 @@ networkPolicy:
 crds:
   # Install and upgrade firebreak's CRDs with the release.
   install: true
-  # Keep the CRDs, and so the policies and the history, when the release is uninstalled.
-  keep: false
+  # Keep the CRDs, and so the policies, the history and the records of deleted databases, when the release is uninstalled.
+  keep: true

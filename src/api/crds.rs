@@ -73,7 +73,11 @@ pub(crate) fn crds() -> Vec<CustomResourceDefinition> {
 #[must_use]
 pub(crate) fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinition {
     let (key, wave) = crate::base::gitops::SYNC_WAVE;
-    crd.metadata.annotations.get_or_insert_default().insert(key.to_owned(), wave.to_owned());
+    let annotations = crd.metadata.annotations.get_or_insert_default();
+    annotations.insert(key.to_owned(), wave.to_owned());
+    // Flux would otherwise delete the policies and the records when firebreak is removed from Git.
+    annotations.insert("kustomize.toolkit.fluxcd.io/prune".to_owned(), "disabled".to_owned());
+
     for version in &mut crd.spec.versions {
         let schema = version.schema.as_mut();
         if let Some(root) = schema.and_then(|schema| schema.open_api_v3_schema.as_mut()) {

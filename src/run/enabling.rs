@@ -9,10 +9,19 @@ const ENABLED: &str = "enabled";
 /// Name of the ClusterRole, and of its RoleBinding in each namespace.
 pub(crate) const ROLE: &str = "firebreak-run-access";
 
+/// What the label grants.
+const GRANT: &str = "which lets firebreak delete pods, run Jobs and read Secrets there";
+
 /// Returns the advice for a namespace in which firebreak lacks a permission of [`ROLE`].
 pub(crate) fn advice(namespace: &str) -> String {
+    format!("enable runs with `kubectl label namespace {namespace} {LABEL}={ENABLED}`, {GRANT}")
+}
+
+/// Returns the advice for a ServiceAccount that a run's pods take. The API server lets firebreak use only those that the
+/// namespace lists.
+pub(crate) fn account_advice(namespace: &str, account: &str) -> String {
     format!(
-        "enable runs with `kubectl label namespace {namespace} {LABEL}={ENABLED}`, which needs the chart value runs.byLabel"
+        "let runs use the ServiceAccount {account}: add it to the list in the annotation firebreak.dev/run-accounts of the namespace {namespace}"
     )
 }
 

@@ -140,6 +140,10 @@ const TESTS: &[Test] = tests! {
         service_account_has_least_privilege,
         chart_matches_manifest_and_uninstalls_cleanly,
         cluster_works_and_restarts_while_webhook_is_down;
+    manifests::defaults: helm_install_guards_the_cluster_and_uninstall_keeps_the_records,
+        kubectl_apply_guards_the_cluster_and_delete_keeps_the_records,
+        kustomization_guards_the_cluster_and_delete_keeps_the_records;
+    manifests::chart_upgrades: upgrade_from_the_released_chart_is_safe_or_refused;
     docs::quick_start: getting_started_commands_work_as_documented;
     releases::upgrade: user_objects_stay_in_effect_after_upgrade;
     guard::reservations: concurrent_creations_are_admitted_exactly_up_to_the_limit,

@@ -58,6 +58,9 @@ class Cluster:
     def label_for_runs(self, namespace: str) -> None:
         self.kubectl("label", "--overwrite", "namespace", namespace, "firebreak.dev/runs=enabled")
 
+    def allow_run_accounts(self, namespace: str, accounts: str) -> None:
+        self.kubectl("annotate", "--overwrite", "namespace", namespace, f"firebreak.dev/run-accounts={accounts}")
+
     def wait_until_runs_are_enabled(self, namespace: str) -> None:
         until(f"runs to be enabled in {namespace}", lambda: self.kubectl(*MAY_RUN, f"--namespace={namespace}"))
 

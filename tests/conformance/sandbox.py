@@ -220,6 +220,7 @@ class Sandbox:
         # Permission to inject faults includes some of what stopping needs, and so could hide that the latter is
         # missing. That is why only the scenarios that start a run have the label.
         self.cluster.label_for_runs(self.namespace)
+        self.cluster.allow_run_accounts(self.namespace, "litmus-admin")
         self.cluster.wait_until_runs_are_enabled(self.namespace)
         if spec.get("safety", {}).get("probes"):
             self._add_reconnecting_client()

@@ -132,8 +132,27 @@ optional:
       spec: *experiment}]
   - [ok, get secret password]
   - [ok, delete pod web]
-  - [ok, create, *stress]
-  - [ok, create, *backup]
+  - [ServiceAccount admin, create, *stress]
+  - [ok, create, {apiVersion: batch/v1, kind: Job, metadata: &new {name: new, labels: *run}, spec: *job}]
+  - [ServiceAccount drill, create, &drill {apiVersion: batch/v1, kind: Job, metadata: *new,
+      spec: {template: {spec: {serviceAccount: drill, restartPolicy: Never, containers: &main [{name: main, image: any}]}}}}]
+  - [reaches its node, create, &on-node {apiVersion: batch/v1, kind: Job, metadata: *new,
+      spec: {template: {spec: {hostPID: true, restartPolicy: Never, containers: *main}}}}]
+  - [reaches its node, create, {apiVersion: batch/v1, kind: Job, metadata: *new,
+      spec: {template: {spec: {restartPolicy: Never, containers: *main, volumes: [{name: root, hostPath: {path: /}}]}}}}]
+  - [reaches its node, create, {apiVersion: batch/v1, kind: Job, metadata: *new,
+      spec: {template: {spec: {restartPolicy: Never, containers: *main, initContainers: [{name: first, image: any, securityContext: {privileged: true}}]}}}}]
+  - [reaches its node, create, {apiVersion: batch/v1, kind: Job, metadata: *new,
+      spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: any, securityContext: {capabilities: {add: [SYS_ADMIN]}}}]}}}}]
+  - [ok, create, {apiVersion: batch/v1, kind: Job, metadata: *new,
+      spec: {template: {spec: {restartPolicy: Never, containers: [{name: main, image: any, securityContext: {capabilities: {add: [CHOWN]}}}]}}}}]
+  - [ServiceAccount admin, create, {apiVersion: litmuschaos.io/v1alpha1, kind: ChaosEngine, metadata: *new,
+      spec: {chaosServiceAccount: admin, experiments: [{name: pod-delete}]}}]
+  - [ServiceAccount admin, create, {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: &scratch {name: restore-ba9876543210},
+      spec: {instances: 1, serviceAccountName: admin}}]
+  - [ok, create, {apiVersion: postgresql.cnpg.io/v1, kind: Cluster, metadata: *scratch, spec: {instances: 1}}]
+  - [ServiceAccount admin, create, &xtradb {apiVersion: pxc.percona.com/v1, kind: PerconaXtraDBCluster, metadata: *scratch, spec: {pxc: {serviceAccountName: admin}}}]
+  - [ServiceAccount admin, create, *backup]
   - [create only, create, {apiVersion: batch/v1, kind: Job, metadata: {name: new}, spec: *job}]
   - [ok, delete job stress]
   - [delete only, delete job migrate]
@@ -164,3 +183,12 @@ optional:
   - [create only, create, *volume]
   - [ok, create, {apiVersion: pxc.percona.com/v1, kind: PerconaXtraDBClusterRestore, metadata: {name: restore-0123456789ab}, spec: {pxcCluster: restore-0123456789ab}}]
   - [only into a scratch, create, {apiVersion: pxc.percona.com/v1, kind: PerconaXtraDBClusterRestore, metadata: {name: restore-0123456789ab}, spec: {pxcCluster: orders}}]
+
+# With the ServiceAccounts `drill` and `default` in the namespace's annotation firebreak.dev/run-accounts.
+listed:
+  - [ok, create, *drill]
+  - [ok, create, *on-node]
+  - [ok, create, {apiVersion: k8s.mariadb.com/v1alpha1, kind: PhysicalBackup, metadata: *new,
+      spec: {mariaDbRef: {name: maria}, storage: *s3, serviceAccountName: drill}}]
+  - [ServiceAccount admin, create, *stress]
+  - [ServiceAccount admin, create, *xtradb]

@@ -612,7 +612,7 @@ rules:
 - apiGroups:
   - ""
   resourceNames:
-  - percona-backup-minio-credentials
+  - backup-credentials
   resources:
   - secrets
   verbs:

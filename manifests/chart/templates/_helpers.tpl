@@ -35,7 +35,7 @@ app.kubernetes.io/part-of: firebreak
 {{- define "firebreak.webhooks" -}}
 {{- $root := .root -}}
 {{- $values := $root.Values -}}
-{{- $configuration := .document | default ($root.Files.Get (.file | default "")) | fromYaml -}}
+{{- $configuration := fromYaml .document -}}
 {{- $annotations := merge (deepCopy $values.webhooks.annotations) $configuration.metadata.annotations -}}
 {{- if eq $values.certificates.mode "CertManager" -}}
 {{- $_ := set $annotations "cert-manager.io/inject-ca-from" (printf "%s/firebreak" $root.Release.Namespace) -}}
@@ -66,13 +66,11 @@ app.kubernetes.io/part-of: firebreak
 {{- else -}}
 {{- $_ := set . "timeoutSeconds" (int .timeoutSeconds) -}}
 {{- end -}}
-{{/* Without match conditions, these would also hold up the garbage collector. */}}
-{{- if and .matchConditions (has .name (list "delete.data.firebreak.dev" "update.data.firebreak.dev" "update.volume.firebreak.dev" "create.restore.firebreak.dev")) -}}
+{{- if has .name (list "delete.data.firebreak.dev" "update.data.firebreak.dev" "update.volume.firebreak.dev" "create.restore.firebreak.dev") -}}
 {{- $_ := set . "failurePolicy" $values.webhooks.dataFailurePolicy -}}
 {{- end -}}
 {{- if or (hasSuffix ".resource.firebreak.dev" .name) (hasPrefix "sign." .name) -}}
-{{/* Without match conditions, the mutating webhook gets every write of a claim, which must never fail closed. */}}
-{{- if or (and .matchConditions (hasPrefix "confirm." .name)) (hasPrefix "delete." .name) -}}
+{{- if or (hasPrefix "confirm." .name) (hasPrefix "delete." .name) -}}
 {{- $_ := set . "failurePolicy" $values.webhooks.dataFailurePolicy -}}
 {{- end -}}
 {{/* The custom resources that the user's own profiles read. */}}
@@ -120,9 +118,13 @@ app.kubernetes.io/part-of: firebreak
 {{- end -}}
 {{- end }}
 
-{{/* Not empty if the ValidatingAdmissionPolicies are installed. `helm template` knows a cluster's version, but not its kinds. */}}
-{{- define "firebreak.isConfined" -}}
-{{- if and .Values.rbac.confine (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}true{{ end -}}
+{{/* The names of the backup storage Secrets that firebreak may read in every namespace, as a JSON array. */}}
+{{- define "firebreak.backupSecrets" -}}
+{{- $names := .Values.backups.secrets -}}
+{{- if .Values.backups.readDefaultSecret -}}
+{{- $names = append $names "backup-credentials" | uniq -}}
+{{- end -}}
+{{ ternary $names list .Values.backups.enabled | toJson }}
 {{- end }}
 
 {{/* Not empty if Helm is installing into a cluster, and not only printing objects. */}}

@@ -1,2 +1,1 @@
-{{- $variant := ternary "" "-1.28" .Values.webhooks.matchConditions -}}
-{{ include "firebreak.webhooks" (dict "root" . "file" (printf "files/backups%s.yaml" $variant) "backups" true) }}
+{{ include "firebreak.webhooks" (dict "root" . "document" (.Files.Get "files/backups.yaml") "backups" true) }}

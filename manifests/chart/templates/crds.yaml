@@ -9,3 +9,6 @@
 {{ toYaml $definition }}
 {{- end }}
 {{- end }}
+{{- if .Values.crds.keep }}
+{{ .Files.Get "files/keep-crds.yaml" }}
+{{- end }}

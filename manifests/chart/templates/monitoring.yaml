@@ -8,7 +8,7 @@
 {{- end }}
 {{- $object := fromYaml $text }}
 {{- $_ := set $object.metadata "namespace" $.Release.Namespace }}
-{{- $_ := merge $object.metadata.labels ($monitoring.labels | default dict) }}
+{{- $_ := merge $object.metadata.labels $monitoring.labels }}
 ---
 {{ toYaml $object }}
 {{- end }}

@@ -1,10 +1,6 @@
 {{- $root := . }}
 {{- $secrets := list "firebreak-tls" }}
-{{- $backups := .Values.backups.secrets | default list }}
-{{- if .Values.backups.readDefaultSecret }}
-{{- $backups = append $backups "backup-credentials" | uniq }}
-{{- end }}
-{{- $backups = and .Values.backups.enabled $backups }}
+{{- $backups := include "firebreak.backupSecrets" . | fromJsonArray }}
 {{- $stops := .Values.rbac.stopChaos }}
 {{- range splitList "---\n" (.Files.Get "files/rbac.yaml") }}
 {{- $object := fromYaml . }}
@@ -16,16 +12,6 @@
 {{- $builtIn := get (dict "firebreak-team-viewer" "view" "firebreak-author" "edit") $object.metadata.name }}
 {{- if and $builtIn $root.Values.rbac.aggregateToDefaultRoles }}
 {{- $_ := set $object.metadata.labels (printf "rbac.authorization.k8s.io/aggregate-to-%s" $builtIn) "true" }}
-{{- end }}
-{{- /* Its last rule would let an approver rewrite experiments, unless the API server confines it. */}}
-{{- if and (eq $object.metadata.name "firebreak-approver") (not (include "firebreak.isConfined" $root)) }}
-{{- $_ := set $object "rules" (initial $object.rules) }}
-{{- end }}
-{{- /* So would the rules of on-call let it rewrite Jobs and admit chaos, up to the one for overrides. */}}
-{{- range $index, $rule := $object.rules }}
-{{- if and (has "override" $rule.verbs) (not (include "firebreak.isConfined" $root)) }}
-{{- $_ := set $object "rules" (slice $object.rules (add1 $index)) }}
-{{- end }}
 {{- end }}
 {{- range $object.subjects }}
 {{- $_ := set . "namespace" $root.Release.Namespace }}

@@ -1,6 +1,6 @@
 {{- $runs := .Values.runs }}
 {{- if $runs.byLabel }}
-{{- range rest (splitList "---\n" (include "firebreak.file" (dict "root" . "file" "files/runs.yaml"))) }}
+{{- range rest (splitList "---\n" (include "firebreak.file" (dict "root" . "file" "files/run-access.yaml"))) }}
 {{- $object := fromYaml . }}
 {{- if $object.rules }}
 {{- $_ := set $object "rules" (include "firebreak.probeRules" $runs | fromYamlArray) }}
@@ -10,10 +10,7 @@
 {{ toYaml $object }}
 {{- end }}
 {{- end }}
-{{- /* Unconfined, this right would reach every namespace. An administrator then binds the role. */}}
-{{- if include "firebreak.isConfined" . }}
-{{ include "firebreak.file" (dict "root" . "file" "files/bindings.yaml") }}
-{{- end }}
+{{ include "firebreak.file" (dict "root" . "file" "files/run-bindings.yaml") }}
 {{- end }}
 {{- if $runs.nodes }}
 ---

@@ -1,11 +1,10 @@
-{{- $variant := ternary "" "-1.28" .Values.webhooks.matchConditions -}}
-{{ include "firebreak.webhooks" (dict "root" . "file" (printf "files/webhooks%s.yaml" $variant)) }}
+{{ include "firebreak.webhooks" (dict "root" . "document" (.Files.Get "files/webhooks.yaml")) }}
 {{- if .Values.webhooks.guardPods }}
 ---
-{{ include "firebreak.webhooks" (dict "root" . "file" (printf "files/deletions%s.yaml" $variant)) }}
+{{ include "firebreak.webhooks" (dict "root" . "document" (.Files.Get "files/guard-pods.yaml")) }}
 {{- end }}
 {{- if .Values.webhooks.guardData }}
-{{- range rest (splitList "---\n" (.Files.Get (printf "files/data%s.yaml" $variant))) }}
+{{- range rest (splitList "---\n" (.Files.Get "files/guard-data.yaml")) }}
 ---
 {{ include "firebreak.webhooks" (dict "root" $ "document" .) }}
 {{- end }}

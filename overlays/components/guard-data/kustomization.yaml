@@ -1,5 +1,4 @@
-# Judges the requests that destroy the data of a database. A policy must set spec.deletions.
+# Adds nothing, because `manifests` has the guard on data.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources:
-  - data.yaml
+resources: []

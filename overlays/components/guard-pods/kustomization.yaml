@@ -1,5 +1,4 @@
-# Judges deletions and evictions of pods.
+# Adds nothing, because `manifests` has the guard on pods.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources:
-  - pods.yaml
+resources: []

@@ -1,5 +1,4 @@
-# Lets a policy with deletions.keepVolumes retain the volumes of its databases.
+# Adds nothing, because `manifests` has the permission to keep volumes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-resources:
-  - volumes.yaml
+resources: []

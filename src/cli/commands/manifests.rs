@@ -10,9 +10,7 @@ use crate::cli::terminal::Outcome;
 use crate::server::manifests::backups::mutating_configuration;
 use crate::server::manifests::data_guard;
 use crate::server::manifests::rbac::roles_and_bindings;
-use crate::server::manifests::webhooks::{
-    MatchConditionSupport, deletion_configuration, validating_configuration,
-};
+use crate::server::manifests::webhooks::{deletion_configuration, validating_configuration};
 
 /// Arguments of `manifests`.
 #[derive(Debug, Clone, Args)]
@@ -26,26 +24,18 @@ pub(crate) struct ManifestsArgs {
 pub enum ManifestPart {
     /// Print the main validating webhook configuration
     #[command(hide = true)]
-    Webhooks(CompatibilityArgs),
+    Webhooks,
     /// Print the configuration of the webhooks that validate pod deletions
     #[command(hide = true)]
-    Pods(CompatibilityArgs),
+    Pods,
     /// Print the configurations of the webhooks that guard the data of databases against deletion
     #[command(hide = true)]
-    Data(CompatibilityArgs),
+    Data,
     /// Print the configuration of the mutating webhook that adds backups to databases
     #[command(hide = true)]
-    Backups(CompatibilityArgs),
+    Backups,
     /// Print the RBAC roles and bindings
     Rbac,
-}
-
-/// Arguments for compatibility with older API servers.
-#[derive(Debug, Clone, Copy, Args)]
-pub struct CompatibilityArgs {
-    /// Omit `matchConditions`, which API servers before 1.30 may not support
-    #[arg(long)]
-    pub without_conditions: bool,
 }
 
 impl ManifestsArgs {
@@ -74,29 +64,12 @@ pub fn to_yaml(part: ManifestPart) -> anyhow::Result<String> {
 
 fn objects(part: ManifestPart) -> Vec<Value> {
     match part {
-        ManifestPart::Webhooks(compatibility) => {
-            vec![validating_configuration(compatibility.conditions())]
+        ManifestPart::Webhooks => vec![validating_configuration()],
+        ManifestPart::Pods => vec![deletion_configuration()],
+        ManifestPart::Data => {
+            vec![data_guard::validating_configuration(), data_guard::mutating_configuration()]
         }
-        ManifestPart::Pods(compatibility) => {
-            vec![deletion_configuration(compatibility.conditions())]
-        }
-        ManifestPart::Data(compatibility) => vec![
-            data_guard::validating_configuration(compatibility.conditions()),
-            data_guard::mutating_configuration(compatibility.conditions()),
-        ],
-        ManifestPart::Backups(compatibility) => {
-            vec![mutating_configuration(compatibility.conditions())]
-        }
+        ManifestPart::Backups => vec![mutating_configuration()],
         ManifestPart::Rbac => roles_and_bindings(),
-    }
-}
-
-impl CompatibilityArgs {
-    fn conditions(self) -> MatchConditionSupport {
-        if self.without_conditions {
-            MatchConditionSupport::Unknown
-        } else {
-            MatchConditionSupport::Known
-        }
     }
 }

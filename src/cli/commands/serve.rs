@@ -28,8 +28,8 @@ pub(crate) struct ServeArgs {
     /// Print the effective value and source of every setting
     #[arg(long)]
     print_config: bool,
-    /// Do not serve, but have the running server end all runs. The chart does this before it is uninstalled
-    #[arg(long, hide = true)]
+    /// Do not serve, but have the running server end all runs, as is needed before it is uninstalled
+    #[arg(long)]
     end_runs: bool,
     #[command(flatten)]
     flags: SettingFlags,

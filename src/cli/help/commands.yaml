@@ -210,7 +210,7 @@ demo:
     firebreak demo         # the webhook guards a made-up shop
     firebreak demo --ui    # the console, with the shop's data
 serve:
-  flags: [config, print-config]
+  flags: [config, print-config, end-runs]
   examples: |
     firebreak serve --print-config    # show each setting, and where its value comes from
 crds:
@@ -220,7 +220,6 @@ manifests:
   examples: |
     firebreak manifests rbac
 manifests webhooks:
-  flags: [without-conditions]
   examples: |
     firebreak manifests webhooks
 manifests pods:

@@ -25,8 +25,7 @@ use crate::run::observed::{TargetingError, TargetingErrorReason};
 pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(4);
 
 /// Hint appended to the error when the ServiceAccount lacks the RBAC permission to inject a fault.
-pub(crate) const RBAC_HINT: &str =
-    "to allow runs, give the namespace the label firebreak.dev/runs=enabled";
+pub(crate) const RBAC_HINT: &str = "to allow runs, give the namespace the label firebreak.dev/runs=enabled, which lets firebreak delete pods, run Jobs and read Secrets there";
 
 /// Consistency of a list request.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -9,9 +9,7 @@ use std::collections::BTreeMap;
 use serde_json::{Value, json};
 
 use super::conditions::{MatchCondition, awaits_backups};
-use super::webhooks::{
-    MatchConditionSupport, base_webhook, match_conditions, namespace_selector, rule,
-};
+use super::webhooks::{base_webhook, match_conditions, namespace_selector, rule};
 use super::{NAME, annotations, labels};
 use crate::backup;
 use crate::cluster::k8s::resources::{ANY, Scope, of_kind};
@@ -19,8 +17,7 @@ use crate::cluster::k8s::resources::{ANY, Scope, of_kind};
 /// Webhook timeout. The handler's own API requests may take two seconds.
 const TIMEOUT_SECONDS: u32 = 5;
 
-/// Name of the webhook for updates that leave the spec unchanged. Without match conditions, the
-/// other one gets those too.
+/// Name of the webhook for updates that leave the spec unchanged.
 const RETRY: &str = "retry.backups";
 
 /// One mutating webhook.
@@ -60,28 +57,26 @@ const ENTRIES: &[Entry] = &[
 /// Builds the MutatingWebhookConfiguration, which also has the webhooks that record users and
 /// hold stopped chaos.
 #[must_use]
-pub fn mutating_configuration(conditions: MatchConditionSupport) -> Value {
-    let entries = ENTRIES
-        .iter()
-        .filter(|entry| entry.name != RETRY || conditions == MatchConditionSupport::Known)
-        .map(|entry| webhook(entry, conditions));
+pub fn mutating_configuration() -> Value {
+    let mut webhooks: Vec<Value> = ENTRIES.iter().map(webhook).collect();
+    webhooks.extend(super::identities::webhooks());
+    webhooks.push(super::hold::webhook());
+
     json!({
         "apiVersion": "admissionregistration.k8s.io/v1",
         "kind": "MutatingWebhookConfiguration",
         "metadata": {"name": NAME, "labels": labels(), "annotations": annotations()},
-        "webhooks": entries.chain(super::identities::webhooks(conditions)).chain(super::hold::webhook(conditions)).collect::<Vec<_>>(),
+        "webhooks": webhooks,
     })
 }
 
-fn webhook(entry: &Entry, conditions: MatchConditionSupport) -> Value {
+fn webhook(entry: &Entry) -> Value {
     let rules = rules(entry.operation);
     let mut webhook = base_webhook(entry.name, "/mutate", &rules, false, TIMEOUT_SECONDS);
     webhook["sideEffects"] = json!("None");
     webhook["reinvocationPolicy"] = json!("IfNeeded");
     webhook["namespaceSelector"] = namespace_selector();
-    if conditions == MatchConditionSupport::Known {
-        webhook["matchConditions"] = match_conditions(entry.conditions);
-    }
+    webhook["matchConditions"] = match_conditions(entry.conditions);
     if entry.name == RETRY
         && let Some(list) = webhook["matchConditions"].as_array_mut()
     {

@@ -1,13 +1,11 @@
-//! The optional webhook configurations of the guard on data. Secrets are never among their resources.
+//! The webhook configurations of the guard on data. Secrets are never among their resources.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
 use super::conditions::{MatchCondition, changed};
-use super::webhooks::{
-    MatchConditionSupport, base_webhook, configuration, ping_webhook, rule, validating_webhook,
-};
+use super::webhooks::{base_webhook, configuration, ping_webhook, rule, validating_webhook};
 use crate::cluster::k8s::resources::{ANY, Scope, of_kind};
 use crate::guard::deletion::HOUSEKEEPERS;
 use crate::guard::deletion::confirmation::{APPROVE, CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
@@ -98,21 +96,15 @@ pub(super) fn annotation_differs(keys: &[&str]) -> String {
     format!("{}.exists(key, {} != {})", json!(keys), value("object"), value("oldObject"))
 }
 
-pub(super) fn with_conditions(
-    mut webhook: Value,
-    support: MatchConditionSupport,
-    conditions: &[&(&str, String)],
-) -> Value {
-    if support == MatchConditionSupport::Known {
-        let each = conditions.iter().map(|(name, text)| json!({"name": name, "expression": text}));
-        webhook["matchConditions"] = each.collect();
-    }
+pub(super) fn with_conditions(mut webhook: Value, conditions: &[&(&str, String)]) -> Value {
+    let each = conditions.iter().map(|(name, text)| json!({"name": name, "expression": text}));
+    webhook["matchConditions"] = each.collect();
     webhook
 }
 
 /// Builds the validating configuration. The webhook `update.workload` already gets the updates of
 /// StatefulSets.
-pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value {
+pub(crate) fn validating_configuration() -> Value {
     let is_requested =
         ("not-housekeeping", format!("!(request.userInfo.username in {})", json!(HOUSEKEEPERS)));
     let is_first = (MatchCondition::NotGoing.name(), MatchCondition::NotGoing.expression());
@@ -131,11 +123,7 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         ),
     );
     let webhook = |name, rules: Value, conditions: &[&(&str, String)]| {
-        with_conditions(
-            validating_webhook(name, &rules, false, TIMEOUT_SECONDS),
-            support,
-            conditions,
-        )
+        with_conditions(validating_webhook(name, &rules, false, TIMEOUT_SECONDS), conditions)
     };
     let operated = of_operators(|operator| Some(operator.kind));
     let updated: [&[Resource]; 3] =
@@ -162,14 +150,14 @@ pub(crate) fn validating_configuration(support: MatchConditionSupport) -> Value 
         ),
         ping_webhook("ping.data", crate::admit::ping::OF_DATA_GUARD),
     ];
-    webhooks.push(volume_webhook(support));
-    webhooks.extend(super::update_guard::webhooks(support, &is_changed.1));
-    webhooks.extend((support == MatchConditionSupport::Known).then(signature_webhook));
+    webhooks.push(volume_webhook());
+    webhooks.extend(super::update_guard::webhooks(&is_changed.1));
+    webhooks.push(signature_webhook());
     configuration(NAME, &webhooks)
 }
 
 /// Gets only the updates that give up a kept volume, so that no binding of a claim waits for firebreak.
-fn volume_webhook(support: MatchConditionSupport) -> Value {
+fn volume_webhook() -> Value {
     let frees = format!(
         "has(oldObject.metadata.annotations) && '{FIRST_POLICY}' in oldObject.metadata.annotations && \
         oldObject.spec.persistentVolumeReclaimPolicy == 'Retain' && has(oldObject.spec.claimRef) && \
@@ -179,7 +167,6 @@ fn volume_webhook(support: MatchConditionSupport) -> Value {
     let rules = rules(&["UPDATE"], &[&[("", "persistentvolumes")]]);
     with_conditions(
         validating_webhook("update.volume", &rules, false, TIMEOUT_SECONDS),
-        support,
         &[&("frees-a-kept-volume", frees)],
     )
 }
@@ -203,13 +190,12 @@ fn signature_webhook() -> Value {
     ];
     with_conditions(
         validating_webhook("sign.confirmation", &confirmation_rules(), true, TIMEOUT_SECONDS),
-        MatchConditionSupport::Known,
         &conditions,
     )
 }
 
 /// Builds the configuration that records who confirms a deletion.
-pub(crate) fn mutating_configuration(support: MatchConditionSupport) -> Value {
+pub(crate) fn mutating_configuration() -> Value {
     let rules = confirmation_rules();
     let mut webhook =
         base_webhook("confirm.resource", CONFIRM_PATH, &rules, false, TIMEOUT_SECONDS);
@@ -218,7 +204,7 @@ pub(crate) fn mutating_configuration(support: MatchConditionSupport) -> Value {
         "changes-a-confirmation",
         annotation_differs(&[APPROVE, CONFIRM, CONFIRMED_AT, CONFIRMED_BY]),
     );
-    let mut mutating = configuration(NAME, &[with_conditions(webhook, support, &[&confirms])]);
+    let mut mutating = configuration(NAME, &[with_conditions(webhook, &[&confirms])]);
     mutating["kind"] = json!("MutatingWebhookConfiguration");
     mutating
 }

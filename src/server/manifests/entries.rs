@@ -7,7 +7,6 @@
 //! down.
 
 use super::conditions::MatchCondition;
-use crate::chaos;
 use crate::cluster::k8s::resources::AdmissionClass;
 
 /// One webhook in a configuration.
@@ -25,9 +24,6 @@ pub struct WebhookEntry {
     pub(crate) seconds: u32,
     /// Match conditions.
     pub conditions: &'static [MatchCondition],
-    /// Label keys of which an object must carry one. Used as object selectors if match conditions
-    /// are unsupported.
-    pub(crate) labels: &'static [&'static str],
     /// Whether the system namespaces and firebreak's own namespace are excluded.
     pub(crate) spares: bool,
 }
@@ -40,11 +36,10 @@ const DEFAULT_ENTRY: WebhookEntry = WebhookEntry {
     closed: false,
     seconds: 2,
     conditions: &[],
-    labels: &[],
     spares: false,
 };
 
-/// Webhooks of the configuration that is always installed.
+/// Webhooks of the guard on chaos.
 pub const ENTRIES: &[WebhookEntry] = &[
     WebhookEntry {
         name: "create.chaos",
@@ -69,7 +64,6 @@ pub const ENTRIES: &[WebhookEntry] = &[
         closed: true,
         seconds: 5,
         conditions: &[MatchCondition::DeclaredWorkflow],
-        labels: chaos::PROGRAM_LABELS,
         ..DEFAULT_ENTRY
     },
     // Chaos embedded in an unlabelled workflow still fails closed when the workflow applies it.
@@ -94,7 +88,6 @@ pub const ENTRIES: &[WebhookEntry] = &[
         closed: true,
         seconds: 5,
         conditions: &[MatchCondition::DeclaredNetwork],
-        labels: chaos::POLICY_LABELS,
         ..DEFAULT_ENTRY
     },
     WebhookEntry {
@@ -118,7 +111,6 @@ pub const ENTRIES: &[WebhookEntry] = &[
         closed: true,
         seconds: 5,
         conditions: &[MatchCondition::DeclaredProgram],
-        labels: chaos::PROGRAM_LABELS,
         ..DEFAULT_ENTRY
     },
     // Includes pods created by controllers. A workload that was scaled to zero when it was judged
@@ -174,7 +166,7 @@ pub const ENTRIES: &[WebhookEntry] = &[
     },
 ];
 
-/// Webhooks of the optional configuration that guards pod deletion.
+/// Webhooks of the guard on pods.
 pub const DELETIONS: &[PodRemovalEntry] = &[
     PodRemovalEntry {
         name: "delete.pod",

@@ -3,15 +3,14 @@
 
 use serde_json::{Value, json};
 
-use super::webhooks::{MatchConditionSupport, base_webhook, rule};
+use super::webhooks::{base_webhook, rule};
 use crate::base::gitops::{ACCOUNTS, MANAGERS};
 use crate::cluster::k8s::resources::{ANY, Scope};
 use crate::run::supervise::stop::STOPPED_BY;
 
 const TIMEOUT_SECONDS: u32 = 2;
 
-/// Returns the webhook. Without match conditions there is none, because it would get every Job.
-pub(super) fn webhook(support: MatchConditionSupport) -> Option<Value> {
+pub(super) fn webhook() -> Value {
     let writes = ["CREATE", "UPDATE"];
     let rules = json!([
         rule("argoproj.io", ANY, &["UPDATE"], &["cronworkflows", "workflows"], Scope::Namespaced),
@@ -40,5 +39,5 @@ pub(super) fn webhook(support: MatchConditionSupport) -> Option<Value> {
         {"name": "is-a-sync", "expression": is_sync},
         {"name": "may-be-stopped", "expression": may_be_stopped},
     ]);
-    (support == MatchConditionSupport::Known).then_some(webhook)
+    webhook
 }

@@ -5,7 +5,7 @@
 
 use serde_json::{Value, json};
 
-use super::webhooks::{MatchConditionSupport, base_webhook, rule};
+use super::webhooks::{base_webhook, rule};
 use crate::api::policy::GROUP;
 use crate::base::identity::ANNOTATIONS;
 use crate::cluster::k8s::resources::{ANY, Scope};
@@ -24,13 +24,7 @@ const DEFINITIONS: [(&str, Scope); 3] = [
 const CONTROLS: [(&str, Scope); 2] =
     [("emergencystops", Scope::Cluster), ("experimentruns", Scope::Namespaced)];
 
-pub(super) fn webhooks(support: MatchConditionSupport) -> Vec<Value> {
-    if support == MatchConditionSupport::Unknown {
-        return vec![
-            webhook("author", WRITES, &DEFINITIONS, true),
-            webhook("creator", WRITES, &CONTROLS, false),
-        ];
-    }
+pub(super) fn webhooks() -> Vec<Value> {
     let keys = json!(ANNOTATIONS);
     let new = annotation("object");
     let old = annotation("oldObject");

@@ -26,8 +26,8 @@ use crate::server::controller::run;
 pub const AGGREGATE_LABEL: &str = "firebreak.dev/aggregate-to-firebreak";
 
 const RBAC_API_VERSION: &str = "rbac.authorization.k8s.io/v1";
-/// Names of the backup storage Secrets that firebreak may read.
-pub(crate) const BACKUP_SECRETS: &[&str] = &["percona-backup-minio-credentials"];
+/// Name of the backup storage Secret that drafts use, and that firebreak may read in every namespace.
+pub(crate) const BACKUP_SECRET: &str = "backup-credentials";
 
 pub(super) const CONFIGURATION_NAMES: [&str; 3] =
     [NAME, super::PODS_GUARD_NAME, super::data_guard::NAME];
@@ -94,7 +94,7 @@ pub(super) fn watch_rules(verbs: &[&str]) -> Value {
     Value::Array(rules)
 }
 
-/// Whether the installation has the optional right to retain volumes.
+/// Whether the installation has the permission to retain volumes.
 pub(crate) fn may_keep_volumes(inventory: &Inventory) -> bool {
     let kind = ("rbac.authorization.k8s.io", "ClusterRoleBinding");
     inventory.referenced_objects().find(kind, "", "firebreak-volumes").is_some()
@@ -145,11 +145,11 @@ fn webhook_rules() -> Value {
     ])
 }
 
-/// Grants `list`, in all namespaces, on the storage Secrets that the shipped BackupDefaults name.
+/// Grants `list`, in all namespaces, on the storage Secrets that drafted BackupDefaults name.
 /// RBAC cannot allow checking that a Secret exists without allowing reading it. Probes use `get`, so
 /// the API server refuses them these Secrets.
 fn secret_rules() -> Value {
-    json!([with_resource_names(rule("", &["secrets"], &["list"]), BACKUP_SECRETS)])
+    json!([with_resource_names(rule("", &["secrets"], &["list"]), &[BACKUP_SECRET])])
 }
 
 /// Rules for the backup objects that are created alongside databases, in all namespaces.
@@ -184,8 +184,8 @@ fn experiment_rules() -> Value {
     ])
 }
 
-/// Rules for injecting and reverting the faults of sanctioned experiments, in all namespaces. The
-/// role is not bound by default: an administrator binds it to let firebreak run experiments.
+/// Rules for injecting and reverting the faults of sanctioned experiments. They apply only in the
+/// namespaces that are labelled for runs.
 fn injection_rules() -> Value {
     let lifecycle_verbs = ["create", "delete", "get", "patch"];
     let mut rules = vec![
@@ -320,7 +320,7 @@ fn aggregated_role() -> Value {
     role
 }
 
-/// Builds a ClusterRole that the optional role `firebreak-run-access` aggregates.
+/// Builds a ClusterRole that the role `firebreak-run-access` aggregates.
 fn part_of_runs(name: &str, rules: &Value) -> Value {
     let mut part = role("ClusterRole", name, rules);
     part["metadata"]["labels"]["firebreak.dev/aggregate-to-runs"] = json!("true");

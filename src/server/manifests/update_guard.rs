@@ -7,7 +7,7 @@ use super::conditions::{MatchCondition, changed};
 use super::data_guard::{
     Resource, annotation_differs, backups, databases, of_operators, rules, with_conditions,
 };
-use super::webhooks::{MatchConditionSupport, validating_webhook};
+use super::webhooks::validating_webhook;
 use crate::cluster::k8s::resources::of_kind;
 use crate::guard::update::RESTARTED_AT;
 use crate::operators::{BackupPlugin, DatabaseOperator};
@@ -25,16 +25,12 @@ fn backup_settings(are_stores: bool) -> Vec<Resource> {
 }
 
 /// `is_sent_already` is the condition under which another webhook gets the update of an operator's resource.
-pub(super) fn webhooks(support: MatchConditionSupport, is_sent_already: &str) -> Vec<Value> {
+pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
     let condition = |condition: MatchCondition| (condition.name(), condition.expression());
     let is_by_user = condition(MatchCondition::NotTheCluster);
     let is_first = condition(MatchCondition::NotGoing);
     let webhook = |name, rules: Value, conditions: &[&(&str, String)]| {
-        with_conditions(
-            validating_webhook(name, &rules, false, TIMEOUT_SECONDS),
-            support,
-            conditions,
-        )
+        with_conditions(validating_webhook(name, &rules, false, TIMEOUT_SECONDS), conditions)
     };
     let operated = of_operators(|operator| Some(operator.kind));
     let mut of_profiles = databases();
@@ -55,7 +51,12 @@ pub(super) fn webhooks(support: MatchConditionSupport, is_sent_already: &str) ->
     names.dedup();
     of_operator["objectSelector"] = json!({"matchExpressions": [{"key": "app.kubernetes.io/name", "operator": "In", "values": names}]});
 
-    let mut all = vec![
+    let pauses = DatabaseOperator::all().flat_map(|operator| operator.data.pause_annotations);
+    let keys: Vec<&str> = pauses.copied().chain([RESTARTED_AT]).collect();
+    let only_annotates =
+        ("pauses-or-restarts", format!("!({is_sent_already}) && {}", annotation_differs(&keys)));
+
+    vec![
         webhook("create.resource", rules(&["CREATE"], &[&databases(), &stores]), &[&is_by_user]),
         webhook("update.resource", update, &[&is_by_user, &("spec-changed", changed("spec"))]),
         webhook(
@@ -69,22 +70,8 @@ pub(super) fn webhooks(support: MatchConditionSupport, is_sent_already: &str) ->
             &[&is_by_user, &is_first],
         ),
         of_operator,
-    ];
-    // Without match conditions, the other webhook gets every update.
-    if support == MatchConditionSupport::Known {
-        let pauses = DatabaseOperator::all().flat_map(|operator| operator.data.pause_annotations);
-        let keys: Vec<&str> = pauses.copied().chain([RESTARTED_AT]).collect();
-        let only_annotates = (
-            "pauses-or-restarts",
-            format!("!({is_sent_already}) && {}", annotation_differs(&keys)),
-        );
-        all.push(webhook(
-            "update.annotations",
-            rules(&["UPDATE"], &[&operated]),
-            &[&only_annotates],
-        ));
-    }
-    all
+        webhook("update.annotations", rules(&["UPDATE"], &[&operated]), &[&only_annotates]),
+    ]
 }
 
 /// A Deployment matters only if it goes to no pod, or beyond one. A Scale omits a count of zero.

@@ -9,30 +9,17 @@ use super::entries::{DELETIONS, ENTRIES, WebhookEntry};
 use super::{NAME, NAMESPACE, annotations, labels};
 use crate::admit::ping;
 use crate::api::policy::GROUP;
-use crate::chaos::NEGATIVE_VALUES;
 use crate::cluster::k8s::resources::{ANY, AdmissionClass, Resource, Scope, resources};
 
 /// Suffix of all webhook names, which must be fully qualified.
 pub(crate) const DOMAIN: &str = "firebreak.dev";
 
-/// Whether the API server supports `matchConditions`: always from 1.30, and from 1.28 unless they
-/// are disabled. Without them every request reaches the webhook, which makes the same decision.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum MatchConditionSupport {
-    /// Match conditions are supported.
-    Known,
-    /// Match conditions are not supported.
-    Unknown,
-}
-
-/// Builds the configuration that is always installed.
+/// Builds the configuration of the guard on chaos.
 #[must_use]
-pub fn validating_configuration(conditions: MatchConditionSupport) -> Value {
-    let entries = ENTRIES.iter().flat_map(|entry| match conditions {
-        MatchConditionSupport::Known => vec![webhook(entry, entry.conditions)],
-        MatchConditionSupport::Unknown => without_match_conditions(entry),
-    });
-    configuration(NAME, &entries.chain([ping_webhook("ping.stop", "true")]).collect::<Vec<_>>())
+pub fn validating_configuration() -> Value {
+    let mut webhooks: Vec<Value> = ENTRIES.iter().map(webhook).collect();
+    webhooks.push(ping_webhook("ping.stop", "true"));
+    configuration(NAME, &webhooks)
 }
 
 /// Builds the webhook through which a user who may only create EmergencyStops can check that firebreak
@@ -44,16 +31,16 @@ pub(super) fn ping_webhook(name: &str, label: &str) -> Value {
     webhook
 }
 
-/// Builds the optional configuration that guards pod deletion.
+/// Builds the configuration of the guard on pods.
 #[must_use]
-pub fn deletion_configuration(conditions: MatchConditionSupport) -> Value {
+pub fn deletion_configuration() -> Value {
     let entries = DELETIONS.iter().map(|removal| {
         let group = "";
         let version = "v1";
         let rule =
             rule(group, version, &[removal.operation], &[removal.resource], Scope::Namespaced);
         let mut webhook = validating_webhook(removal.name, &json!([rule]), false, 1);
-        if conditions == MatchConditionSupport::Known && !removal.conditions.is_empty() {
+        if !removal.conditions.is_empty() {
             webhook["matchConditions"] = match_conditions(removal.conditions);
         }
         webhook
@@ -108,26 +95,10 @@ pub(super) fn rule(
     })
 }
 
-/// Builds the webhooks of an entry without match conditions. Label conditions become object
-/// selectors, with one webhook per label.
-fn without_match_conditions(entry: &WebhookEntry) -> Vec<Value> {
-    if entry.labels.is_empty() {
-        return vec![webhook(entry, &[])];
-    }
-    let labelled = |label: &&str| {
-        let mut webhook = webhook(entry, &[]);
-        webhook["name"] = json!(format!("{label}.{}.{DOMAIN}", entry.name));
-        webhook["objectSelector"] = json!({"matchExpressions": [{"key": label, "operator": "Exists"},
-                {"key": label, "operator": "NotIn", "values": NEGATIVE_VALUES}]});
-        webhook
-    };
-    entry.labels.iter().map(labelled).collect()
-}
-
-fn webhook(entry: &WebhookEntry, conditions: &[MatchCondition]) -> Value {
+fn webhook(entry: &WebhookEntry) -> Value {
     let mut webhook = validating_webhook(entry.name, &rules(entry), entry.closed, entry.seconds);
-    if !conditions.is_empty() {
-        webhook["matchConditions"] = match_conditions(conditions);
+    if !entry.conditions.is_empty() {
+        webhook["matchConditions"] = match_conditions(entry.conditions);
     }
     if entry.spares {
         webhook["namespaceSelector"] = namespace_selector();

@@ -74,7 +74,7 @@ fn own_backups() -> [(&'static str, &'static str, Value); 3] {
     let store =
         json!({"destinationPath": "s3://ours/", "s3Credentials": {"inheritFromIAMRole": true}});
     // The image and the Secret are the same as the injected ones.
-    let s3 = json!({"bucket": "ours", "credentialsSecret": "percona-backup-minio-credentials"});
+    let s3 = json!({"bucket": "ours", "credentialsSecret": "backup-credentials"});
     let mongodb = json!({"enabled": true, "image": "x", "storages": {"store": {"type": "s3", "s3": s3}},
         "tasks": [{"name": "own", "enabled": true, "schedule": "0 3 * * *", "storageName": "store"}]});
     [

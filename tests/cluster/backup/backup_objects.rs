@@ -65,7 +65,7 @@ pub(crate) fn database_that_missed_its_backups_is_reported_and_gets_them_later(
         cluster.kubectl(&arguments).succeeds();
         assert!(has_backups(name));
     };
-    let secret = "secret/percona-backup-minio-credentials";
+    let secret = "secret/backup-credentials";
     cluster.kubectl(&["delete", secret, "objectstore/store", &namespace_flag]).succeeds();
     create(cluster, &xtradb("early"));
     create(cluster, &minimal_database("Cluster", "waiting"));

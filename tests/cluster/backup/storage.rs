@@ -40,12 +40,12 @@ pub(crate) fn storage_is_probed_when_annotated(cluster: &TestCluster) {
             "appliesTo": {"databases": ["Cluster"],
                 "namespaces": {"matchLabels": {"kubernetes.io/metadata.name": "nowhere"}}},
             "storage": {"name": "store", "s3": {"bucket": "backups", "endpointUrl": store.url,
-                "credentialsSecret": "percona-backup-minio-credentials"}},
+                "credentialsSecret": "backup-credentials"}},
             "schedules": [{"name": "daily", "schedule": "0 2 * * *", "keep": 7}]}});
     cluster.apply(defaults.to_string());
     wait_for_condition(cluster, "False", "NoKeys");
     let secret = json!({"apiVersion": "v1", "kind": "Secret",
-        "metadata": {"name": "percona-backup-minio-credentials", "namespace": "firebreak"},
+        "metadata": {"name": "backup-credentials", "namespace": "firebreak"},
         "stringData": {"AWS_ACCESS_KEY_ID": ID, "AWS_SECRET_ACCESS_KEY": SECRET}});
     cluster.apply(secret.to_string());
     // A change triggers a probe at once. Otherwise unreachable storage is retried only after a

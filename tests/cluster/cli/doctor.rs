@@ -96,7 +96,7 @@ fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
 fn deletion_configuration(cluster: &TestCluster) -> Vec<Value> {
     let configuration =
         cluster.kubectl(&["get", "validatingwebhookconfiguration", "firebreak"]).json();
-    let mut deletions = with_max_timeouts("../overlays/components/guard-pods/pods.yaml");
+    let mut deletions = with_max_timeouts("guard-pods.yaml");
     for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
         webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
     }

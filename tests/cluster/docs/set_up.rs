@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use crate::harness::audit::ACCOUNT;
 use crate::harness::nodes::stateful_set;
 use crate::harness::{TestCluster, until};
-use crate::manifests::install::render_chart;
 use crate::support::installation::path;
 use crate::support::runbook::{commands, run_shell};
 use crate::support::runs::{RunFixture, text};
@@ -41,10 +40,10 @@ pub(crate) fn guides_leave_nothing_open(cluster: &TestCluster) {
 }
 
 fn enable_runs(cluster: &TestCluster) {
-    let default = render_chart(cluster, &[]);
-    let mut added = render_chart(cluster, &["--set=runs.byLabel=true"]);
-    added.retain(|name, object| default.get(name) != Some(object));
-    cluster.apply_all(added.into_values());
+    shell(
+        cluster,
+        "kubectl apply --filename manifests/run-access.yaml --filename manifests/run-bindings.yaml",
+    );
     let bind = |namespace: &str, arguments: &str, denial: &str| {
         let command = format!(
             "kubectl create rolebinding {arguments} --namespace {namespace} --as {ACCOUNT} --dry-run=server"

@@ -43,9 +43,7 @@ impl<'a> Fixture<'a> {
         guarded.wait_synced();
         // Updates fail open, so a timeout on a busy machine would hide a denial.
         let port = guarded.guards.balancer.port();
-        let all = ["webhooks.yaml", "../overlays/components/guard-pods/pods.yaml"]
-            .into_iter()
-            .flat_map(with_max_timeouts);
+        let all = ["webhooks.yaml", "guard-pods.yaml"].into_iter().flat_map(with_max_timeouts);
         let deletions = cluster.register(all.collect(), port, None);
         until("the API server has the CA for deletions", || {
             let path = "/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/firebreak-deletions";

@@ -63,12 +63,7 @@ impl<'a> Fixture<'a> {
         read: fn(&str) -> Vec<Value>,
         proxy_port: Option<u16>,
     ) -> Self {
-        let files = [
-            "webhooks.yaml",
-            "backups.yaml",
-            "../overlays/components/guard-pods/pods.yaml",
-            "../overlays/components/guard-data/data.yaml",
-        ];
+        let files = ["webhooks.yaml", "backups.yaml", "guard-pods.yaml", "guard-data.yaml"];
         let flags = ["--certificates-webhooks=firebreak,firebreak-deletions,firebreak-data"];
         let settings = ReplicaSettings { flags: &flags, proxy_port, ..ReplicaSettings::default() };
         let webhooks = files.into_iter().flat_map(read).collect();

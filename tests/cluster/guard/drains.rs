@@ -38,7 +38,7 @@ fn start_deletion_guard(cluster: &TestCluster) -> (InProcessGuard, WebhookRegist
     cluster.create_stateful_set(NAMESPACE, SET, 2);
     cluster.grant_cluster_admin(USER);
     let guard = cluster.start_in_process_guard(example_guard());
-    let files = ["webhooks.yaml", "../overlays/components/guard-pods/pods.yaml"];
+    let files = ["webhooks.yaml", "guard-pods.yaml"];
     let all = files.into_iter().flat_map(with_max_timeouts).collect();
     let registered = cluster.register(all, guard.balancer.port(), Some(&guard.ca));
     until("deletions are judged", || {
@@ -186,11 +186,7 @@ pub(crate) fn exemption_of_a_run_covers_its_deletions_and_no_others(cluster: &Te
     let bundle =
         cluster.kubectl(&["get", "validatingwebhookconfiguration", "firebreak", bundle]).succeeds();
     let ca = String::from_utf8(BASE64_STANDARD.decode(bundle.trim()).unwrap()).unwrap();
-    let registered = cluster.register(
-        with_max_timeouts("../overlays/components/guard-pods/pods.yaml"),
-        port,
-        Some(&ca),
-    );
+    let registered = cluster.register(with_max_timeouts("guard-pods.yaml"), port, Some(&ca));
     let operator = &OPERATORS[0];
     let database = operator.start(cluster, "orders");
     let now = jiff::Timestamp::now();

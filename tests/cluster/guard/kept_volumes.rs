@@ -14,7 +14,7 @@ use crate::harness::{TestCluster, until, within};
 use crate::support::guarded::SYNC_TIMEOUT;
 use crate::support::sandbox::ensure;
 
-const RIGHTS: &str = include_str!("../../../overlays/components/keep-volumes/volumes.yaml");
+const RIGHTS: &str = include_str!("../../../manifests/volumes.yaml");
 const PAGES: &str = "/apis/firebreak.dev/v1alpha1/historypages";
 const FIRST_POLICY: &str = "firebreak.dev/first-reclaim-policy";
 

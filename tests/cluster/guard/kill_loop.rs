@@ -153,7 +153,7 @@ fn check_controller_is_not_blocked(cluster: &TestCluster, mode: Mode) {
     let controller = Controller::new(cluster);
     let guard = cluster.start_in_process_guard(example_guard());
     let ca = Some(guard.ca.as_str());
-    let files = ["webhooks.yaml", "../overlays/components/guard-pods/pods.yaml"];
+    let files = ["webhooks.yaml", "guard-pods.yaml"];
     let mut all: Vec<Value> = files.into_iter().flat_map(webhook_configurations).collect();
     let webhooks = all[0]["webhooks"].as_array_mut().unwrap();
     let updates = webhooks.iter_mut().find(|it| it["name"] == UPDATE_WEBHOOK);

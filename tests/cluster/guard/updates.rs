@@ -7,7 +7,7 @@ use crate::harness::nodes::NODES;
 use crate::harness::{TestCluster, until};
 use crate::support::sandbox::ensure;
 
-const VOLUME_RIGHTS: &str = include_str!("../../../overlays/components/keep-volumes/volumes.yaml");
+const VOLUME_RIGHTS: &str = include_str!("../../../manifests/volumes.yaml");
 const CLUSTER: &str = "clusters.postgresql.cnpg.io/orders";
 
 fn assert_warns(fixture: &Fixture<'_>, namespace: &str, request: &str, expected: &str) {

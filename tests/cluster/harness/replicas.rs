@@ -26,6 +26,8 @@ pub(crate) struct ReplicaSettings<'a> {
     pub(crate) flags: &'a [&'a str],
     /// `sh` script that wraps each replica. It gets the binary and its flags as `"$@"`.
     pub(crate) script: Option<&'a str>,
+    /// Whether the test has installed firebreak, whose roles the replicas then use as they are.
+    pub(crate) is_installed: bool,
 }
 
 /// One `firebreak serve` process.
@@ -176,7 +178,7 @@ impl TestCluster {
     }
 
     fn replica_flags(&self, settings: &ReplicaSettings<'_>) -> Vec<String> {
-        let kubeconfig = self.guard_kubeconfig(settings.proxy_port);
+        let kubeconfig = self.guard_kubeconfig(settings);
         let mut flags = vec![
             flag("kubeconfig", &self.write_file("guard.kubeconfig", &kubeconfig.to_string())),
             format!("--drain-delay={}", settings.drain_delay.unwrap_or("0s")),
@@ -201,13 +203,14 @@ impl TestCluster {
     }
 
     /// Returns a kubeconfig for the shipped ServiceAccount, and applies its RBAC rules and confinement.
-    fn guard_kubeconfig(&self, proxy_port: Option<u16>) -> Value {
+    fn guard_kubeconfig(&self, settings: &ReplicaSettings<'_>) -> Value {
         let mut kubeconfig = self.service_account_kubeconfig("firebreak", "firebreak");
-        if let Some(port) = proxy_port {
+        if let Some(port) = settings.proxy_port {
             kubeconfig["clusters"][0]["cluster"]["server"] =
                 json!(format!("https://127.0.0.1:{port}"));
         }
-        for name in ["confinement", "rbac"] {
+        let files: &[&str] = if settings.is_installed { &[] } else { &["confinement", "rbac"] };
+        for name in files {
             let file = format!("{}/manifests/{name}.yaml", env!("CARGO_MANIFEST_DIR"));
             let apply = ["apply", "--server-side", "--force-conflicts", "-f", &file];
             self.kubectl(&apply).succeeds();

@@ -91,7 +91,7 @@ pub(crate) fn stolen_token_cannot_write(cluster: &TestCluster) {
         cluster.install_crds();
         let token = cluster.service_account_kubeconfig("firebreak", "firebreak");
         let token = write_file(cluster.dir(), "stolen.kubeconfig", token.to_string());
-        apply_manifests(cluster, &["rbac", "confinement", "deletions"]);
+        apply_manifests(cluster, &["rbac", "confinement", "guard-pods"]);
         // All webhooks fail open, so every denial is the API server's own.
         let mutating = std::fs::read_to_string(path("manifests/backups.yaml")).unwrap();
         cluster.apply(mutating.replace("failurePolicy: Fail", "failurePolicy: Ignore"));
@@ -103,13 +103,28 @@ pub(crate) fn stolen_token_cannot_write(cluster: &TestCluster) {
         });
         assert_rows(cluster, &token, &table["default"]);
 
-        apply_manifests(cluster, &["runs", "probes"]);
-        cluster.kubectl(&["create", "rolebinding", "suites", "--clusterrole=firebreak-suites", "--serviceaccount=firebreak:firebreak"]).succeeds();
-let bind = "create rolebinding restores --clusterrole=firebreak-restores --serviceaccount=firebreak:firebreak";
-        let bind: Vec<&str> = bind.split(' ').collect();
-        cluster.kubectl(&bind).succeeds();
-        until("the roles are bound", || can_i(cluster, &["delete", "pvc"]));
+        // The roles of a namespace that is labelled for runs, and of the chart value `runs.nodes`.
+        apply_manifests(cluster, &["run-access"]);
+        for command in [
+            "create rolebinding runs --clusterrole=firebreak-run-access --serviceaccount=firebreak:firebreak",
+            "create clusterrole nodes --verb=get,patch --resource=nodes",
+            "create clusterrolebinding nodes --clusterrole=nodes --serviceaccount=firebreak:firebreak",
+        ] {
+            cluster.kubectl(&command.split(' ').collect::<Vec<_>>()).succeeds();
+        }
+        until("the roles are bound", || {
+            can_i(cluster, &["get", "secrets"])?;
+            can_i(cluster, &["patch", "nodes"])
+        });
         assert_rows(cluster, &token, &table["optional"]);
+
+        let listed = "firebreak.dev/run-accounts=drill, default";
+        cluster.kubectl(&["annotate", "namespace", "default", listed]).succeeds();
+        let first = &table["listed"][0][2];
+        until("the annotation is in effect", || {
+            check(&send(cluster, &token, "create --dry-run=server", first), ALLOWED)
+        });
+        assert_rows(cluster, &token, &table["listed"]);
 
         let rows = items(&table["default"]).iter().chain(items(&table["optional"]));
         let refused = rows.filter(|row| row[0] != ALLOWED);

@@ -8,9 +8,9 @@ use serde_json::Value;
 
 use crate::harness::audit::ACCOUNT;
 use crate::harness::{TestCluster, until};
+use crate::manifests::values;
 use crate::support::installation::{
-    INSTALL, all_objects, firebreak_objects, helm_output, objects, path, remove, run_helm,
-    wait_crds_listable,
+    INSTALL, all_objects, firebreak_objects, objects, path, remove, run_helm, wait_crds_listable,
 };
 
 const WEBHOOK_CONFIGURATION: &str = "validatingwebhookconfiguration";
@@ -93,7 +93,7 @@ pub(crate) fn can_i(cluster: &TestCluster, permission: &[&str]) -> Result<(), St
 }
 
 /// Objects, by kind and name.
-type Objects = BTreeMap<(String, String), Value>;
+pub(crate) type Objects = BTreeMap<(String, String), Value>;
 
 /// Renders the Helm chart with the given values.
 pub(crate) fn render_chart(cluster: &TestCluster, values: &[&str]) -> Objects {
@@ -116,13 +116,9 @@ pub(crate) fn take_pod_annotations(objects: &mut Objects) -> Value {
     deployment(objects)["spec"]["template"]["metadata"]["annotations"].take()
 }
 
-fn assert_chart_matches_manifest(cluster: &TestCluster) {
-    let mut expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
-    expected.retain(|(kind, _), _| kind != "Namespace");
-    deployment(&mut expected)["spec"]["template"]["metadata"]["annotations"] = Value::Null;
+fn assert_deployment_values_apply(cluster: &TestCluster) {
     let mut chart = render_chart(cluster, &[]);
     let before = take_pod_annotations(&mut chart);
-    assert_eq!(chart, expected);
     let mut without_stops = render_chart(cluster, &["--set=rbac.stopChaos=false"]);
     take_pod_annotations(&mut without_stops);
     for kind in ["ClusterRole", "ClusterRoleBinding"] {
@@ -140,49 +136,17 @@ fn assert_chart_matches_manifest(cluster: &TestCluster) {
     assert_eq!(*rolling_update, one_by_one);
 }
 
-/// Checks that the value for runs adds the objects of the component for runs, and nothing else.
-fn assert_run_values_match_manifests(cluster: &TestCluster) {
-    let default = render_chart(cluster, &[]);
-    let mut added = render_chart(cluster, &["--set=runs.byLabel=true"]);
-    added.retain(|name, object| default.get(name) != Some(object));
-
-    let mut expected = Objects::new();
-    for file in ["overlays/components/runs/runs.yaml", "overlays/components/runs/bindings.yaml"] {
-        expected.extend(objects(&std::fs::read_to_string(path(file)).unwrap()));
-    }
-    assert_eq!(added, expected);
-}
-
 fn assert_rbac_values_apply(cluster: &TestCluster) {
-    for (flag, namespace) in [
-        ("--set=rbac.confine=true", Some("firebreak")),
-        ("--namespace=other", Some("other")),
-        ("--set=rbac.confine=false", None),
-        ("--kube-version=1.29.9", None),
-    ] {
-        let mut chart = render_chart(cluster, &[flag]);
-        let approver =
-            chart[&("ClusterRole".to_owned(), "firebreak-approver".to_owned())].to_string();
-        assert_eq!(
-            approver.matches("\"approve\"").count(),
-            1 + usize::from(namespace.is_some()),
-            "{flag}"
-        );
-        let on_call =
-            chart[&("ClusterRole".to_owned(), "firebreak-on-call".to_owned())].to_string();
-        for verb in ["\"override\"", "\"stop\""] {
-            assert_eq!(on_call.contains(verb), namespace.is_some(), "{flag}: {verb}");
-        }
+    for namespace in ["firebreak", "other"] {
+        let mut chart = render_chart(cluster, &["--namespace", namespace]);
         chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
         let text = chart.into_values().collect::<Value>().to_string();
+
         let accounts = text.matches("'system:serviceaccount:").count();
-        let own = format!("'system:serviceaccount:{}:firebreak'", namespace.unwrap_or(""));
-        assert_eq!(
-            [accounts, text.matches(&own).count()],
-            [namespace.map_or(0, |_| 4); 2],
-            "{flag}"
-        );
+        let own = text.matches(&format!("'system:serviceaccount:{namespace}:firebreak'")).count();
+        assert_eq!([accounts, own], [7, 7], "{namespace}");
     }
+
     let chart = render_chart(cluster, &["--set=rbac.aggregateToDefaultRoles=true"]);
     for (role, built_in) in [("firebreak-team-viewer", "view"), ("firebreak-author", "edit")] {
         let role = &chart[&("ClusterRole".to_owned(), role.to_owned())];
@@ -191,20 +155,8 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
     }
 }
 
-fn assert_unknown_values_are_refused(cluster: &TestCluster) {
-    for value in ["replica", "webhooks.guardDeletions", "runs.enabled", "config.clientAuthority"] {
-        let setting = format!("--set={value}=true");
-        let output = helm_output(cluster, &["template", &path("manifests/chart"), &setting]);
-
-        let error = String::from_utf8_lossy(&output.stderr);
-        assert!(!output.status.success(), "{value} was accepted");
-        assert!(error.contains(&value.replace('.', "/")), "{error}");
-        assert!(error.contains("docs/upgrading.md"), "{error}");
-    }
-}
-
 /// Renders the base with one component, from a kustomization such as a user writes.
-fn render_component(cluster: &TestCluster, component: &str) -> String {
+pub(crate) fn render_component(cluster: &TestCluster, component: &str) -> String {
     let dir = cluster.dir().join(component);
     std::fs::create_dir_all(&dir).unwrap();
 
@@ -222,7 +174,7 @@ fn render_component(cluster: &TestCluster, component: &str) -> String {
 
 /// Upgrades a release with the optional values, and checks what they grant.
 fn check_optional_values(cluster: &TestCluster, chart: &str) {
-    let values = "--set=runs.byLabel=true,runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
+    let values = "--set=runs.probeSecrets={app},record.enabled=true,monitoring.dashboard=true";
     run_helm(
         cluster,
         &["upgrade", "firebreak", chart, "--namespace=firebreak", "--reuse-values", values],
@@ -317,11 +269,6 @@ pub(crate) fn webhooks_are_deleted_with_their_owner_namespace(cluster: &TestClus
 
 pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
     cluster.kubectl(&["apply", "-f", &path(INSTALL)]).succeeds();
-    for overlay in ["overlays/kubernetes-1.28", "overlays/recommended"] {
-        cluster.kubectl(&["apply", "--dry-run=server", "-k", &path(overlay)]).succeeds();
-    }
-    let older = cluster.kubectl(&["kustomize", &path("overlays/kubernetes-1.28")]);
-    assert!(!older.succeeds().contains("kind: ValidatingAdmissionPolicy"));
     let text = render_component(cluster, "cert-manager");
     let cert_manager_kinds = ["Certificate", "Issuer"];
     let supported = ManifestReader::default().read_text("overlay", &text).manifests;
@@ -332,7 +279,13 @@ pub(crate) fn overlays_are_accepted(cluster: &TestCluster) {
     let apply = ["apply", "--dry-run=server", "-f", "-"];
     cluster.kubectl(&apply).input(format!("---\n{}", documents.join("\n---\n"))).succeeds();
     let expected = objects(&std::fs::read_to_string(path(INSTALL)).unwrap());
-    assert_eq!(objects(&cluster.kubectl(&["kustomize", &path("manifests")]).succeeds()), expected);
+    for base in ["manifests", "overlays/recommended"] {
+        assert_eq!(objects(&cluster.kubectl(&["kustomize", &path(base)]).succeeds()), expected);
+    }
+    // Users' kustomizations name these.
+    for component in ["guard-pods", "guard-data", "keep-volumes", "runs"] {
+        assert_eq!(objects(&render_component(cluster, component)), expected, "{component}");
+    }
     remove(cluster);
 }
 
@@ -352,20 +305,21 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
         &["delete", "blastledgers.firebreak.dev", own_namespace],
         &["patch", "validatingwebhookconfigurations/firebreak"],
         &["patch", "mutatingwebhookconfigurations/firebreak"],
-        &["list", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["list", "secrets/backup-credentials", other_namespace],
         &["create", "scheduledbackups.postgresql.cnpg.io", other_namespace],
         &["list", "nodes"],
         &["patch", "schedules.chaos-mesh.org", everywhere],
         &["delete", "networkpolicies.networking.k8s.io", everywhere],
     ];
-    let forbidden: [&[&str]; 20] = [
+    let forbidden: [&[&str]; 21] = [
+        &["list", "secrets/percona-backup-minio-credentials", other_namespace],
         &["get", "secrets", own_namespace],
         &["get", "secrets/firebreak-tls", other_namespace],
         &["list", "secrets", everywhere],
         &["update", "leases.coordination.k8s.io/other", own_namespace],
         &["update", "leases.coordination.k8s.io/firebreak", other_namespace],
         &["create", "blastledgers.firebreak.dev", other_namespace],
-        &["get", "secrets/percona-backup-minio-credentials", other_namespace],
+        &["get", "secrets/backup-credentials", other_namespace],
         &["get", "secrets/other", other_namespace],
         &["patch", "validatingwebhookconfigurations/other"],
         &["patch", "mutatingwebhookconfigurations/other"],
@@ -399,43 +353,25 @@ pub(crate) fn service_account_has_least_privilege(cluster: &TestCluster) {
 pub(crate) fn chart_matches_manifest_and_uninstalls_cleanly(cluster: &TestCluster) {
     let chart = path("manifests/chart");
     run_helm(cluster, &["lint", "--strict", &chart]);
-    assert_chart_matches_manifest(cluster);
-    assert_run_values_match_manifests(cluster);
+    assert_deployment_values_apply(cluster);
     assert_rbac_values_apply(cluster);
-    assert_unknown_values_are_refused(cluster);
-    crate::manifests::recommended::check_chart(cluster);
+    values::check_chart(cluster);
 
     let namespace_flag = "--namespace=firebreak";
     remove(cluster);
     let before = all_objects(cluster);
-    let guarded = "--set=webhooks.guardPods=true";
-    let installed = run_helm(
-        cluster,
-        &["install", "firebreak", &chart, namespace_flag, "--create-namespace", guarded],
-    );
-    assert!(installed.contains("firebreak init policy"), "{installed}");
-    let old = "--set=webhooks.matchConditions=false";
-    let upgraded =
-        run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, guarded, old]);
-    // A new draft would put the policies back into Audit mode.
-    assert!(!upgraded.contains("firebreak init policy"), "{upgraded}");
-    run_helm(
-        cluster,
-        &[
-            "upgrade",
-            "firebreak",
-            &chart,
-            namespace_flag,
-            "--set=accounts.tools={system:serviceaccount:a:b}",
-        ],
-    );
+    run_helm(cluster, &["install", "firebreak", &chart, namespace_flag, "--create-namespace"]);
+
+    let changes = "--set=webhooks.guardPods=false,accounts.tools={system:serviceaccount:a:b}";
+    let notes = run_helm(cluster, &["upgrade", "firebreak", &chart, namespace_flag, changes]);
+    assert!(notes.contains("evictions of pods are NOT judged"), "{notes}");
     let configuration = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak"]).json();
     assert_eq!(configuration["metadata"]["ownerReferences"][0]["name"], "firebreak");
     assert!(configuration.to_string().contains("not-the-books-of-a-tool-of-yours"));
     let error = cluster.kubectl(&["get", WEBHOOK_CONFIGURATION, "firebreak-deletions"]).fails();
     assert!(error.contains("NotFound"), "{error}");
     check_optional_values(cluster, &chart);
-    crate::manifests::recommended::check_upgrades(cluster, &chart);
+    values::check_upgrades(cluster, &chart);
     wait_crds_listable(cluster);
     run_helm(cluster, &["uninstall", "firebreak", namespace_flag, "--wait"]);
     cluster.delete_namespace("firebreak");

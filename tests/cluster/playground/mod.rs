@@ -87,6 +87,9 @@ impl<'a> Playground<'a> {
         cluster.apply_all(of_kind("Exemption").into_iter().map(valid_today));
         cluster.ensure_namespace(EXPERIMENT_NAMESPACE);
         cluster.ensure_namespace(CHAOS_NAMESPACE);
+        // The library's Jobs and ChaosEngines have ServiceAccounts of their own.
+        let accounts = "firebreak.dev/run-accounts=*";
+        cluster.kubectl(&["annotate", "--overwrite", "namespaces", "--all", accounts]).succeeds();
         cluster.apply_all(experiments.iter().flat_map(chaos_experiments));
         cluster.apply_all(experiments.iter().cloned().map(without_probes));
         let balancer = Balancer::new(Vec::new());

@@ -143,7 +143,8 @@ pub(crate) fn user_objects_stay_in_effect_after_upgrade(cluster: &TestCluster) {
     assert_eq!(stored_specs(cluster, &objects), before);
     // Local processes replace firebreak's pods, which the nodes only simulate.
     let configurations = "validatingwebhookconfiguration,mutatingwebhookconfiguration";
-    cluster.kubectl(&["delete", configurations, "firebreak"]).succeeds();
+    let own = "--selector=app.kubernetes.io/name=firebreak";
+    cluster.kubectl(&["delete", configurations, own]).succeeds();
     cluster.kubectl(&["delete", "service", "firebreak", "--namespace=firebreak"]).succeeds();
     check_samples_are_accepted(cluster);
 

@@ -185,10 +185,8 @@ fn objects() -> Vec<Value> {
 
 pub(crate) fn printed_steps_cause_no_outage_that_they_do_not_announce(cluster: &TestCluster) {
     cluster.with_temporary_cluster(|cluster| {
-        let webhooks = ["webhooks.yaml", "../overlays/components/guard-pods/pods.yaml"]
-            .into_iter()
-            .flat_map(with_max_timeouts)
-            .collect();
+        let webhooks =
+            ["webhooks.yaml", "guard-pods.yaml"].into_iter().flat_map(with_max_timeouts).collect();
         let settings = ReplicaSettings {
             flags: &["--certificates-webhooks=firebreak,firebreak-deletions"],
             ..ReplicaSettings::default()

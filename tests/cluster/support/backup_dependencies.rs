@@ -28,7 +28,7 @@ spec:
   storage:
     name: store
     s3: {bucket: backups, region: us-east-1, endpointUrl: "https://minio.minio.svc:9000",
-      credentialsSecret: percona-backup-minio-credentials}
+      credentialsSecret: backup-credentials}
   pointInTime: {enabled: true, interval: 60s}
   schedules:
     - {name: daily, schedule: "0 2 * * *", keep: 7}
@@ -46,7 +46,7 @@ spec:
 const DEPENDENCIES: &str = r#"
 apiVersion: v1
 kind: Secret
-metadata: {name: percona-backup-minio-credentials, namespace: backups}
+metadata: {name: backup-credentials, namespace: backups}
 stringData: {AWS_ACCESS_KEY_ID: a, AWS_SECRET_ACCESS_KEY: b, s3.conf: c, credentials: d}
 ---
 apiVersion: v1

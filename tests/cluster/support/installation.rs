@@ -91,7 +91,11 @@ pub(crate) fn remove(cluster: &TestCluster) {
     wait_crds_listable(cluster);
     let file = path(INSTALL);
     let delete = ["delete", "-f", &file, "--ignore-not-found", "--timeout=5m"];
-    cluster.kubectl(&delete).succeeds();
+    // The first attempt leaves the CRDs, and deletes the admission policy that keeps them.
+    until("the installation is gone, with its CRDs", || {
+        let output = cluster.kubectl(&delete).run();
+        if output.code == Some(0) { Ok(()) } else { Err(output.describe()) }
+    });
 }
 
 /// Waits until each firebreak kind that has a CRD can be listed. A CRD that is deleted before its

@@ -13,7 +13,7 @@ use crate::harness::webhook::{webhook_configurations, with_max_timeouts};
 use crate::harness::{BackgroundTask, TestCluster, api_request, until};
 use crate::support::guarded::{GUARDED_NAMESPACE, GuardedCluster, PODS};
 use crate::support::run_history::{RunHistory, RunWatcher};
-use crate::support::tools::FakeTools;
+use crate::support::tools::{FakeTools, RUNNER};
 
 /// Time limit for a run. Some runs last minutes by design, but one that never ends must not block
 /// all other tests.
@@ -49,6 +49,10 @@ impl<'a> RunFixture<'a> {
             GuardedCluster::with_webhooks(cluster, count, &ReplicaSettings::default(), webhooks);
         let (watcher, watch) = RunWatcher::start(cluster);
         cluster.apply(binding(namespace).to_string());
+        let accounts = format!("firebreak.dev/run-accounts={RUNNER}");
+        cluster
+            .kubectl(&["annotate", "--overwrite", "namespace", GUARDED_NAMESPACE, &accounts])
+            .succeeds();
         guarded.wait_synced();
         Self {
             guarded,

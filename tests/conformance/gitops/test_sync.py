@@ -4,7 +4,7 @@ import json
 import time
 from pathlib import Path
 
-from conformance.cluster import ARGO_CD, Cluster
+from conformance.cluster import Cluster
 from conformance.gitops.controllers import Controller
 from conformance.gitops.shop import Shop
 from harness import programs
@@ -173,11 +173,13 @@ class Story:
         self.git.commit()
         kinds = "namespaces,validatingwebhookconfigurations,mutatingwebhookconfigurations,clusterroles"
         until("firebreak to go", lambda: "firebreak" not in self.cluster.kubectl("get", kinds, "--output=name"))
-        if self.git.tool == ARGO_CD:
-            self.cluster.kubectl("delete", "--ignore-not-found", "--filename=manifests/crds")
+        assert "historypages.firebreak.dev" in self.cluster.kubectl("get", "crds", "--output=name")
+
+        delete = ("delete", "--ignore-not-found", "--filename=manifests/crds")
+        until("the deletion of its CRDs", lambda: self.cluster.kubectl(*delete))
         until("its CRDs to go", lambda: "firebreak" not in self.cluster.kubectl("get", "crds", "--output=name"))
         self.shop.wait_healthy()
-        return "nothing of firebreak is left, and the database is healthy"
+        return "only its CRDs stayed, and the database is healthy"
 
 
 def test_life_in_git(controller: Controller, cluster: Cluster, node: Node, results: Results) -> None:

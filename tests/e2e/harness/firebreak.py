@@ -14,7 +14,9 @@ from harness.system import E2E, REPOSITORY, Argument, CommandError, attempt, run
 CHART = "manifests/chart"
 # Succeeds once firebreak has bound the role for runs in a labelled namespace.
 MAY_RUN = ("auth", "can-i", "delete", "pods", "--as=system:serviceaccount:firebreak:firebreak")
-RECOMMENDED = f"--values={REPOSITORY / CHART}/values-recommended.yaml"
+DELETE_CRDS = ("kubectl", "delete", "--ignore-not-found", "--filename=manifests/crds")
+# The upgrade command of the previous manual has these options.
+REUSE_WITH_RECOMMENDED = ("--reuse-values", f"--values={REPOSITORY / CHART}/values-recommended.yaml")
 
 
 class Firebreak:
@@ -29,36 +31,42 @@ class Firebreak:
         """Installs this tree's chart and the tests' policy, unless they are installed."""
         if not self._installed:
             self.upgrade()
-            self._protect()
+            self.store_policy("policy")
             self._installed = True
 
-    def install_released(self, *options: str) -> None:
-        """Replaces the installation with the previous release."""
+    def install_released(self, *, recommended: bool) -> None:
+        """Replaces the installation with the previous release, with its defaults or its recommended values."""
         self.uninstall()
         self._import(programs.released(), "firebreak-released")
         chart = programs.released_source() / CHART
         # Every archive is tagged with this tree's version.
         tag = yaml.safe_load((REPOSITORY / CHART / "Chart.yaml").read_text())["appVersion"]
         image = f"--set=image.repository=firebreak-released,image.tag={tag}"
-        values = f"--values={E2E}/manifests/values.yaml"
-        self._helm("install", "firebreak", chart, "--create-namespace", image, values, *options)
-        self._enable_runs()
-        self._protect()
+        values = [f"--values={chart}/values-recommended.yaml"] if recommended else []
+        self._helm("install", "firebreak", chart, "--create-namespace", image, *values)
+        if recommended:
+            self._enable_runs()
+            self.store_policy("narrow-baseline")
+        self.store_policy("policy")
 
     def upgrade(self) -> None:
-        values = f"--values={E2E}/manifests/values.yaml"
-        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", values)
+        """Installs this tree's chart with its defaults, and enables runs in `shop`."""
+        self.configure()
         self._enable_runs()
 
     def configure(self, *settings: str) -> None:
-        """Installs this tree's chart with the recommended values and these settings, without a policy."""
-        options = [RECOMMENDED, *(f"--set={setting}" for setting in settings)]
-        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, "--create-namespace", *options)
+        """Installs this tree's chart with these settings, and a baseline that leaves the tests' namespaces out."""
+        options = ["--create-namespace", "--reset-values", *(f"--set={setting}" for setting in settings)]
+        self._helm("upgrade", "--install", "firebreak", REPOSITORY / CHART, *options)
+        self.store_policy("narrow-baseline")
 
-    def upgrade_to_recommended(self) -> None:
-        """Upgrades a release as its user would, who keeps its values."""
-        image = "--set=image.repository=firebreak"
-        self._helm("upgrade", "firebreak", REPOSITORY / CHART, "--reuse-values", RECOMMENDED, image)
+    def store_policy(self, name: str) -> None:
+        apply = ["apply", f"--filename={E2E}/manifests/{name}.yaml"]
+        until("the webhook to admit the policy", lambda: self.node.kubectl(*apply))
+
+    def upgrade_release(self, *options: str) -> None:
+        """Upgrades the previous release to this tree's chart and image."""
+        self._helm("upgrade", "firebreak", REPOSITORY / CHART, "--set=image.repository=firebreak", *options)
 
     def roll_back(self) -> None:
         self._helm("rollback", "firebreak")
@@ -66,8 +74,9 @@ class Firebreak:
     def uninstall(self) -> None:
         self._installed = False
         self._helm("uninstall", "firebreak", "--ignore-not-found")
-        # The recommended values keep the CRDs, whose policies would apply to the next test.
-        self.node.kubectl("delete", "--ignore-not-found", "--filename=manifests/crds")
+        # The CRDs stay, and their policies would apply to the next test. The admission policy that keeps them takes a
+        # moment to go.
+        until("the CRDs to go", lambda: not attempt(*self.node.enter, *DELETE_CRDS).returncode)
         self.node.kubectl("delete", "--ignore-not-found", "namespace", "firebreak")
         self.node.kubectl("label", "namespaces", "--selector=kubernetes.io/metadata.name=shop", "firebreak.dev/runs-")
 
@@ -123,7 +132,3 @@ class Firebreak:
     def _enable_runs(self) -> None:
         self.node.kubectl("label", "--overwrite", "namespace", "shop", "firebreak.dev/runs=enabled")
         until("runs to be enabled", lambda: self.node.kubectl(*MAY_RUN, "--namespace=shop"))
-
-    def _protect(self) -> None:
-        apply = ["apply", f"--filename={E2E}/manifests/policy.yaml"]
-        until("the webhook to admit the policy", lambda: self.node.kubectl(*apply))

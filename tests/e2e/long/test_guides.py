@@ -87,7 +87,7 @@ class Student:
 def student(
     node: Node, installation: Firebreak, postgres_server: Postgres, tmp_path_factory: pytest.TempPathFactory
 ) -> Iterator[Student]:
-    """Has firebreak with the recommended values and the enforced draft, on a node that enforces NetworkPolicies."""
+    """Has firebreak with the enforced draft, on a node that enforces NetworkPolicies."""
     home = tmp_path_factory.mktemp("student")
     student = Student(node, Reader(node, home))
     student.type("install -D target/image/firebreak ~/.local/bin/firebreak")

@@ -9,17 +9,17 @@ import pytest
 
 from harness import programs
 from harness.client import Client
-from harness.firebreak import Firebreak
+from harness.firebreak import REUSE_WITH_RECOMMENDED, Firebreak
 from harness.node import Node
 from harness.postgres import Postgres
 from harness.results import Results
 from harness.runs import outcome, target
-from harness.system import attempt, run, until
+from harness.system import CommandError, attempt, run, until
 
 DELETE = ("delete", "namespace", "doomed")
 
 
-def test_doctor_accepts_a_good_installation_and_not_one_without_policies(
+def test_doctor_accepts_an_installation_with_and_without_stored_policies(
     node: Node, firebreak: Firebreak, postgres: Postgres, results: Results
 ) -> None:
     good = firebreak.command("doctor")
@@ -27,14 +27,15 @@ def test_doctor_accepts_a_good_installation_and_not_one_without_policies(
     report = firebreak.command("doctor", "--format=json")
     node.kubectl("delete", "blastradiuspolicies", "--all")
     try:
-        unprotected = firebreak.command("doctor")
-        print(unprotected.stdout, unprotected.stderr)
+        built_in = firebreak.command("doctor")
+        print(built_in.stdout, built_in.stderr)
     finally:
-        node.apply("manifests/policy.yaml")
+        firebreak.store_policy("narrow-baseline")
+        firebreak.store_policy("policy")
 
     primary = postgres.primary()
-    reported = f"exit code {good.returncode}; without policies, {unprotected.returncode}"
-    assert (good.returncode, report.returncode, unprotected.returncode) == (0, 0, 1)
+    reported = f"exit code {good.returncode}; with the built-in policies, {built_in.returncode}"
+    assert (good.returncode, report.returncode, built_in.returncode) == (0, 0, 0)
     assert primary in json.dumps(json.loads(report.stdout))
     results.add("`firebreak doctor`", reported, f"its report names the real primary, {primary}")
 
@@ -44,7 +45,7 @@ def test_runs_survive_an_upgrade_and_a_rollback(
     node: Node, uninstalled: Firebreak, postgres: Postgres, client: Client, results: Results
 ) -> None:
     firebreak = uninstalled
-    firebreak.install_released()
+    firebreak.install_released(recommended=True)
     release = programs.released_version()
     assert f"Server Version: {release}" in firebreak.command("version").stdout
 
@@ -90,7 +91,7 @@ def test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback
     node: Node, uninstalled: Firebreak, postgres: Postgres, results: Results
 ) -> None:
     firebreak = uninstalled
-    firebreak.install_released("--set=webhooks.guardPods=true,webhooks.guardData=true")
+    firebreak.install_released(recommended=True)
     node.apply("manifests/doomed.yaml")
     node.kubectl("wait", "pvc/data-doomed-0", "--namespace=doomed", "--for=create")
     node.kubectl("wait", "pvc/data-doomed-0", "--namespace=doomed", "--for=jsonpath={.status.phase}=Bound")
@@ -106,7 +107,10 @@ def test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback
 
     until("the history", lambda: {name.split("-")[0] for name in stored()} >= {"deletions", "denials", "runs"})
     before = stored()
-    steps = [(firebreak.upgrade_to_recommended, programs.current()), (firebreak.roll_back, programs.released())]
+    steps = [
+        (lambda: firebreak.upgrade_release(*REUSE_WITH_RECOMMENDED), programs.current()),
+        (firebreak.roll_back, programs.released()),
+    ]
     for change, program in steps:
         change()
         until("the webhook to deny", firebreak.denies_chaos)
@@ -116,4 +120,40 @@ def test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback
         assert "DeletionUnconfirmed" in run(*node.enter, program, "denials")
         assert "standby-dies" in run(*node.enter, program, "report", "--since=1d")
         assert firebreak.command("doctor", f"--rollback-to={programs.released_version()}").returncode == 0
-    results.add("Upgrade to the recommended values, and rollback", "", f"{len(before)} stored objects are unchanged")
+    results.add("Upgrade from the recommended values, and rollback", "", f"{len(before)} stored objects are unchanged")
+
+
+@pytest.mark.upgrade
+def test_upgrade_from_the_defaults_turns_the_guards_on_and_rolls_back(
+    node: Node, uninstalled: Firebreak, postgres: Postgres, results: Results
+) -> None:
+    firebreak = uninstalled
+    firebreak.install_released(recommended=False)
+    node.apply("manifests/doomed.yaml")
+    # Only the built-in policies will guard this database.
+    node.kubectl("delete", "blastradiuspolicy", "keep-data")
+    node.kubectl("wait", "pvc/data-doomed-0", "--namespace=doomed", "--for=create")
+    node.kubectl("wait", "pvc/data-doomed-0", "--namespace=doomed", "--for=jsonpath={.status.phase}=Bound")
+    policies = node.kubectl("get", "blastradiuspolicies", "--output=jsonpath={.items[*].metadata.uid}")
+
+    def deletion_error() -> str:
+        return attempt(*node.enter, "kubectl", *DELETE, "--dry-run=server").stderr
+
+    assert "denied" not in deletion_error()
+    with pytest.raises(CommandError, match="--reset-then-reuse-values"):
+        firebreak.upgrade_release("--reuse-values")
+    assert firebreak.images() == ["firebreak-released"] * 2
+
+    firebreak.upgrade_release("--reset-then-reuse-values")
+    until("the deletion to be denied", lambda: "DeletionUnconfirmed" in deletion_error())
+    until("the webhook to deny", firebreak.denies_chaos)
+
+    firebreak.roll_back()
+    until("the previous release", lambda: firebreak.images() == ["firebreak-released"] * 2)
+    until("the webhook to deny", firebreak.denies_chaos)
+    assert node.kubectl("get", "blastradiuspolicies", "--output=jsonpath={.items[*].metadata.uid}") == policies
+
+    # The previous release's defaults do not judge this.
+    node.kubectl(*DELETE)
+    node.kubectl("delete", "--ignore-not-found", "persistentvolume", "doomed")
+    results.add("Upgrade from the defaults, and rollback", "", "`--reuse-values` is refused; then a deletion is denied")

@@ -77,7 +77,7 @@ def test_helm_uninstall_ends_a_run_and_keeps_policies(
 ) -> None:
     reader.follow(commands(QUICK_START, "Build", "Build"))
     helm, *protect = commands(INSTALL, "With Helm", "Enforce")
-    reader.follow([helm, Command("kubectl label namespace shop firebreak.dev/runs=enabled"), *protect[:2]])
+    reader.follow([helm, Command("kubectl label namespace shop firebreak.dev/runs=enabled"), *protect[:3]])
     policies = {policy["metadata"]["uid"] for policy in node.get("blastradiuspolicies")["items"]}
     run = uninstalled.start("standby-is-cut-off-for-long")
     run.reach("Active")
@@ -91,7 +91,7 @@ def test_helm_uninstall_ends_a_run_and_keeps_policies(
     kinds = f"clusterroles,emergencystops,jobs,rolebindings,{WEBHOOKS}"
     until("the rest to go", lambda: "firebreak" not in node.kubectl("get", kinds, "--all-namespaces", "--output=name"))
 
-    reader.follow([helm, *protect[2:]])
+    reader.follow([helm, *protect[3:]])
     assert {policy["metadata"]["uid"] for policy in node.get("blastradiuspolicies")["items"]} == policies
     results.add("`helm uninstall` during a partition", "Aborted", f"no fault is left; {len(policies)} policies stay")
 
@@ -100,13 +100,14 @@ def test_readme_installs_firebreak(node: Node, reader: Reader, results: Results)
     reader.follow([command for command in commands("README.md") if not command.line.startswith(OFFLINE)])
     [image] = images(node)
     assert image.startswith(f"{reader.registry}/firebreak:")
-    assert node.get("blastradiuspolicies")["items"]
 
     # The webhooks must not outlive the namespace, which Helm has created.
     until("an owner", lambda: all("ownerReferences" in item["metadata"] for item in node.get(WEBHOOKS)["items"]))
     node.kubectl("delete", "namespace", "firebreak")
     until("the webhooks to go", lambda: not node.get(WEBHOOKS)["items"])
-    node.kubectl("delete", "--ignore-not-found", "--kustomize=overlays/recommended")
+    node.kubectl(
+        "delete", "--ignore-not-found", "--kustomize=manifests", "--selector=app.kubernetes.io/part-of=firebreak"
+    )
     results.add("README", "`doctor` exits with 0", f"{len(reader.typed)} commands behaved as documented")
 
 

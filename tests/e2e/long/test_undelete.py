@@ -45,7 +45,7 @@ data:
 def guarded(node: Node, installation: Firebreak) -> Iterator[None]:
     node.load(images.database("kills"))
     installation.uninstall()
-    installation.configure("rbac.keepVolumes=true")
+    installation.configure()
     spec = {"edition": 2027, "protects": {"databases": ["*"]}}
     policy = json.dumps(manifest("firebreak.dev/v1alpha1", "BlastRadiusPolicy", "databases", spec))
     until("the webhook to admit the policy", lambda: node.kubectl("apply", "--filename=-", stdin=policy))

@@ -79,7 +79,7 @@ fn initial_drill_names_only_the_roles_and_keys_that_are_missing() {
         &["add password to Secret db/orders-app"],
         &["is not bound", "hunter2"],
     );
-    dir.add("world/runs.yaml", &source("overlays/components/runs/runs.yaml").text);
+    dir.add("world/runs.yaml", &source("manifests/run-access.yaml").text);
     dir.add("world/probes.yaml", &BINDING.replace("restores", "run-probes"));
     dir.add("world/secret.json", &secret(json!({"username": "a", "password": "b"})).to_string());
     assert_says(&init(), 0, &["has-tables"], &["Before you apply this"]);
@@ -97,7 +97,8 @@ fn initial_backup_defaults_are_valid_and_name_the_keys_of_each_operator() {
         ("galera", "set spec.images"),
     ] {
         let output = init(database, "backups");
-        assert_says(&output, 0, &[needs, "backups.secrets"], &[]);
+        // The installation may already read the Secret that the draft names.
+        assert_says(&output, 0, &[needs], &["backups.secrets"]);
         dir.add("defaults.yaml", &output.out);
         assert_says(&dir.run(&["check", "defaults.yaml"]), 0, &[], &[]);
     }
@@ -144,7 +145,8 @@ fn initial_backup_defaults_name_what_the_test_of_the_storage_needs() {
     const PORT_STEP: &str = "networkPolicy.egressPorts";
     let dir = world();
     let init = |endpoint: &str| {
-        let options = ["--world=world", "--bucket=backups", "--endpoint-url", endpoint];
+        let options =
+            ["--world=world", "--bucket=backups", "--secret=own-keys", "--endpoint-url", endpoint];
         dir.run(&[&["init", "backup-defaults", "orders"][..], &options].concat())
     };
     let grant = |role_kind: &str, name: &str, namespace: &str, resource: &str| {

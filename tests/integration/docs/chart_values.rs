@@ -10,17 +10,15 @@ use crate::manifests::webhook_config::assert_up_to_date;
 use crate::support::source::source;
 
 const DEFAULTS: &str = "manifests/chart/values.yaml";
-const RECOMMENDED: &str = "manifests/chart/values-recommended.yaml";
 
 const INTRODUCTION: &str = "\
 # Chart values
 
-This page is generated from [values.yaml](../../manifests/chart/values.yaml). The third column shows \
-what [values-recommended.yaml](../../manifests/chart/values-recommended.yaml) changes. For the \
+This page is generated from [values.yaml](../../manifests/chart/values.yaml). For the \
 commands, see [Installation](../install.md).
 
-| Value | Default | Recommended | Description |
-|---|---|---|---|
+| Value | Default | Description |
+---|---|---|
 ";
 
 fn read_values(path: &str) -> Value {
@@ -58,7 +56,6 @@ fn value_cell(values: &Value, name: &str) -> String {
 #[test]
 fn chart_values_page_describes_every_value() {
     let defaults = read_values(DEFAULTS);
-    let recommendations = read_values(RECOMMENDED);
     let page_path = Regex::new(r"docs/([\w/-]+\.md)").unwrap();
     let mut page = INTRODUCTION.to_owned();
     for (name, comment) in keys_with_comments(&source(DEFAULTS).text) {
@@ -67,9 +64,8 @@ fn chart_values_page_describes_every_value() {
             assert!(default.is_empty(), "{DEFAULTS}: {name} has no comment");
             continue;
         }
-        let recommended = value_cell(&recommendations, &name);
         let description = page_path.replace_all(&comment, "[$1](../$1)").replace('|', "\\|");
-        writeln!(page, "| `{name}` | {default} | {recommended} | {description} |").unwrap();
+        writeln!(page, "| `{name}` | {default} | {description} |").unwrap();
     }
     assert_up_to_date("docs/reference/chart-values.md", &page);
 }

@@ -10,8 +10,7 @@ use firebreak::base::calendar::parse_duration;
 use firebreak::base::yaml;
 use firebreak::cluster::config::{CertificateSource, Config, ConfigSources, SETTINGS};
 use firebreak::cluster::k8s::resources::of_kind;
-use firebreak::server::manifests::backups::mutating_configuration;
-use firebreak::server::manifests::webhooks::{MatchConditionSupport, validating_configuration};
+use firebreak::server::manifests::webhooks::validating_configuration;
 use serde_json::{Value, json};
 
 use crate::manifests::webhook_config::{as_string, assert_up_to_date, string_list};
@@ -110,12 +109,26 @@ fn chart_has_the_same_crds_and_certificates() {
 }
 
 #[test]
-fn chart_has_the_same_confinement() {
-    let original = source("manifests/confinement.yaml").text;
-    assert_up_to_date("manifests/chart/files/confinement.yaml", &original);
-    for (component, file) in [("keep-volumes", "volumes"), ("runs", "runs"), ("runs", "bindings")] {
-        let original = source(&format!("overlays/components/{component}/{file}.yaml")).text;
-        assert_up_to_date(&format!("manifests/chart/files/{file}.yaml"), &original);
+fn chart_has_the_same_admission_policies_and_roles() {
+    for name in ["confinement", "keep-crds", "run-access", "run-bindings", "volumes"] {
+        let original = source(&format!("manifests/{name}.yaml")).text;
+        assert_up_to_date(&format!("manifests/chart/files/{name}.yaml"), &original);
+    }
+}
+
+/// `kubectl delete` goes through a file in its order, and Flux prunes whatever has left Git.
+#[test]
+fn crds_outlast_the_deletion_of_the_installation() {
+    let objects = installed_objects();
+    let is_crd = |object: &Value| object["kind"] == "CustomResourceDefinition";
+    let keeps_crds = |object: &Value| object["metadata"]["name"] == "firebreak-keep-crds";
+    assert!(objects.iter().rposition(is_crd) < objects.iter().position(keeps_crds));
+
+    for crd in objects.iter().filter(|object| is_crd(object)) {
+        let metadata = &crd["metadata"];
+        assert_eq!(metadata["annotations"]["kustomize.toolkit.fluxcd.io/prune"], "disabled");
+        // The documented command selects by this label what it deletes.
+        assert!(metadata["labels"]["app.kubernetes.io/part-of"].is_null(), "{metadata}");
     }
 }
 
@@ -133,42 +146,22 @@ fn chart_has_the_same_monitoring_objects() {
 }
 
 #[test]
-fn overlay_for_older_clusters_replaces_every_webhook() {
-    let webhooks = &validating_configuration(MatchConditionSupport::Unknown)["webhooks"];
-    let patch = json!([{"op": "replace", "path": "/webhooks", "value": webhooks}]);
-    let text = serde_json::to_string_pretty(&patch).unwrap() + "\n";
-    assert_up_to_date("overlays/kubernetes-1.28/webhooks.json", &text);
-    assert!(!text.contains("matchConditions"));
-    let webhooks = &mutating_configuration(MatchConditionSupport::Unknown)["webhooks"];
-    let patch = json!([{"op": "replace", "path": "/webhooks", "value": webhooks}]);
-    let text = serde_json::to_string_pretty(&patch).unwrap() + "\n";
-    assert_up_to_date("overlays/kubernetes-1.28/backups.json", &text);
-    assert!(!text.contains("matchConditions"));
-}
-
-#[test]
 fn webhooks_block_neither_installation_nor_cluster_startup() {
-    for conditions in [MatchConditionSupport::Known, MatchConditionSupport::Unknown] {
-        let webhooks = validating_configuration(conditions);
-        let all = webhooks["webhooks"].as_array().unwrap();
-        let fail_closed = all.iter().filter(|it| it["failurePolicy"] == "Fail");
-        for webhook in fail_closed {
-            for object in installed_objects() {
-                let blocked = may_block(webhook, &object);
-                assert!(
-                    !blocked,
-                    "{} {} would be blocked by webhook {}",
-                    object["kind"], object["metadata"]["name"], webhook["name"]
-                );
-            }
-            for (group, resource) in KUBE_SYSTEM {
-                let unconditional = covers(webhook, group, resource) && !is_narrowed(webhook);
-                assert!(
-                    !unconditional,
-                    "{resource} would be blocked by webhook {}",
-                    webhook["name"]
-                );
-            }
+    let webhooks = validating_configuration();
+    let all = webhooks["webhooks"].as_array().unwrap();
+    let fail_closed = all.iter().filter(|it| it["failurePolicy"] == "Fail");
+    for webhook in fail_closed {
+        for object in installed_objects() {
+            let blocked = may_block(webhook, &object);
+            assert!(
+                !blocked,
+                "{} {} would be blocked by webhook {}",
+                object["kind"], object["metadata"]["name"], webhook["name"]
+            );
+        }
+        for (group, resource) in KUBE_SYSTEM {
+            let unconditional = covers(webhook, group, resource) && !is_narrowed(webhook);
+            assert!(!unconditional, "{resource} would be blocked by webhook {}", webhook["name"]);
         }
     }
 }
@@ -301,7 +294,8 @@ fn webhook_port_is_routed_to_the_listener() {
     let of_kind = |kind: &str| all.iter().find(|it| it["kind"] == kind).unwrap();
     let service = of_kind("Service");
     let mut configurations = documents("manifests/webhooks.yaml");
-    configurations.extend(documents("overlays/components/guard-pods/pods.yaml"));
+    configurations.extend(documents("manifests/guard-pods.yaml"));
+    configurations.extend(documents("manifests/guard-data.yaml"));
     configurations.extend(documents("manifests/backups.yaml"));
     for configuration in &configurations {
         for webhook in configuration["webhooks"].as_array().unwrap() {
@@ -325,7 +319,7 @@ fn webhook_port_is_routed_to_the_listener() {
     let default = Config::read(&no_overrides).unwrap().listen.port();
     assert_eq!(port["containerPort"], default);
     // The API server usually does not run in a pod, so the rule cannot restrict the source.
-    let ingress = &of_kind("NetworkPolicy")["spec"]["ingress"];
+    let ingress = &documents("manifests/network.yaml")[0]["spec"]["ingress"];
     let allows_webhook =
         |it: &&Value| it["ports"].as_array().unwrap().iter().any(|it| it["port"] == "webhook");
     let rule = ingress.as_array().unwrap().iter().find(allows_webhook).unwrap();
@@ -334,8 +328,7 @@ fn webhook_port_is_routed_to_the_listener() {
 
 #[test]
 fn network_policy_allows_egress_to_common_api_server_ports() {
-    let mut all = installed_objects().into_iter();
-    let policy = all.find(|it| it["kind"] == "NetworkPolicy").unwrap();
+    let policy = documents("manifests/network.yaml").remove(0);
     let rules = policy["spec"]["egress"].as_array().unwrap().iter();
     let ports = rules.flat_map(|it| it["ports"].as_array().unwrap());
     let ports: Vec<u64> = ports.filter_map(|it| it["port"].as_u64()).collect();
@@ -349,8 +342,7 @@ fn network_policy_allows_egress_to_common_api_server_ports() {
 /// Service port.
 #[test]
 fn network_policy_allows_egress_to_common_dns_ports() {
-    let mut all = installed_objects().into_iter();
-    let policy = all.find(|it| it["kind"] == "NetworkPolicy").unwrap();
+    let policy = documents("manifests/network.yaml").remove(0);
     let rules = policy["spec"]["egress"].as_array().unwrap().iter();
     let ports: Vec<&Value> = rules.flat_map(|it| it["ports"].as_array().unwrap()).collect();
     let chart = source("manifests/chart/templates/network.yaml").text;
@@ -391,7 +383,8 @@ fn every_webhook_configuration_gets_the_ca_bundle() {
     for file in [
         "manifests/webhooks.yaml",
         "manifests/backups.yaml",
-        "overlays/components/guard-pods/pods.yaml",
+        "manifests/guard-pods.yaml",
+        "manifests/guard-data.yaml",
     ] {
         let configuration = documents(file).remove(0);
         let name = as_string(&configuration["metadata"]["name"]);
@@ -417,6 +410,14 @@ fn chart_values_match_their_schema() {
     let schema: Value = serde_json::from_slice(&schema).unwrap();
     let values = documents("manifests/chart/values.yaml").remove(0);
     assert_same_keys("", &values, &schema);
+}
+
+#[test]
+fn recommended_values_are_defaults() {
+    let defaults = documents("manifests/chart/values.yaml").remove(0);
+    let mut merged = defaults.clone();
+    json_patch::merge(&mut merged, &documents("manifests/chart/values-recommended.yaml")[0]);
+    assert_eq!(merged, defaults);
 }
 
 /// Helm then refuses an unknown setting before it changes the ConfigMap, with which no pod would start.
@@ -451,8 +452,9 @@ fn assert_same_keys(path: &str, value: &Value, schema: &Value) {
         assert!(properties.contains_key(key), "{path}.{key} is not in the schema");
         assert_same_keys(&format!("{path}.{key}"), value, &properties[key]);
     }
-    for key in properties.keys().filter(|key| *key != "global") {
-        assert!(fields.contains_key(key), "{path}.{key} is not in values.yaml");
+    for (key, property) in properties {
+        let is_unused = key == "global" || property["deprecated"] == true;
+        assert_eq!(fields.contains_key(key), !is_unused, "{path}.{key} in values.yaml");
     }
 }
 

@@ -7,73 +7,51 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use firebreak::base::yaml;
-use firebreak::cli::commands::manifests::{CompatibilityArgs, ManifestPart, to_yaml};
+use firebreak::cli::commands::manifests::{ManifestPart, to_yaml};
 use firebreak::cluster::k8s::resources::{ANY, AdmissionClass, of_kind, resources};
 use firebreak::model::inventory::watched_group_kinds;
 use firebreak::server::manifests::backups::mutating_configuration;
 use firebreak::server::manifests::entries::{ENTRIES, WebhookEntry};
-use firebreak::server::manifests::webhooks::{
-    MatchConditionSupport, deletion_configuration, validating_configuration,
-};
+use firebreak::server::manifests::webhooks::{deletion_configuration, validating_configuration};
 use firebreak::{backup, chaos};
 use serde_json::{Value, json};
 
 use crate::support::source::{root, source};
 use crate::support::upstream;
 
-/// The generated files.
+/// The generated files, which are in `manifests` and in the chart.
 const GENERATED: &[(&str, ManifestPart)] = &[
-    ("manifests/rbac.yaml", ManifestPart::Rbac),
-    ("manifests/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
-    ("manifests/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
-    ("manifests/chart/files/backups.yaml", ManifestPart::Backups(WITH_CONDITIONS)),
-    ("manifests/chart/files/backups-1.28.yaml", ManifestPart::Backups(WITHOUT_CONDITIONS)),
-    ("overlays/components/guard-pods/pods.yaml", ManifestPart::Pods(WITH_CONDITIONS)),
-    ("manifests/chart/files/rbac.yaml", ManifestPart::Rbac),
-    ("manifests/chart/files/webhooks.yaml", ManifestPart::Webhooks(WITH_CONDITIONS)),
-    ("manifests/chart/files/webhooks-1.28.yaml", ManifestPart::Webhooks(WITHOUT_CONDITIONS)),
-    ("manifests/chart/files/deletions.yaml", ManifestPart::Pods(WITH_CONDITIONS)),
-    ("manifests/chart/files/deletions-1.28.yaml", ManifestPart::Pods(WITHOUT_CONDITIONS)),
+    ("rbac.yaml", ManifestPart::Rbac),
+    ("webhooks.yaml", ManifestPart::Webhooks),
+    ("backups.yaml", ManifestPart::Backups),
+    ("guard-pods.yaml", ManifestPart::Pods),
+    ("guard-data.yaml", ManifestPart::Data),
 ];
-
-const WITH_CONDITIONS: CompatibilityArgs = CompatibilityArgs { without_conditions: false };
-const WITHOUT_CONDITIONS: CompatibilityArgs = CompatibilityArgs { without_conditions: true };
 
 #[test]
 fn generated_manifests_are_up_to_date() {
-    for (path, part) in GENERATED {
+    for (name, part) in GENERATED {
         let generated = format!(
             "# Generated; do not edit. Also printed by `firebreak manifests`.\n{}",
             to_yaml(*part).unwrap()
         );
-        assert_up_to_date(path, &generated);
+        assert_up_to_date(&format!("manifests/{name}"), &generated);
+        assert_up_to_date(&format!("manifests/chart/files/{name}"), &generated);
     }
 }
 
 #[test]
-fn generated_data_webhooks_are_up_to_date() {
-    for (path, flags) in [
-        ("overlays/components/guard-data/data.yaml", &[][..]),
-        ("manifests/chart/files/data.yaml", &[]),
-        ("manifests/chart/files/data-1.28.yaml", &["--without-conditions"]),
-    ] {
-        let output = std::process::Command::new(env!("CARGO_BIN_EXE_firebreak"))
-            .args(["manifests", "data"])
-            .args(flags)
-            .output()
-            .unwrap();
-        let text = String::from_utf8(output.stdout).unwrap();
-        assert!(output.status.success() && !text.contains("secrets"));
-        // Only a write of a confirmation's signature waits for firebreak, or it could be forged in an outage.
-        for webhook in text.split("\n- ") {
-            assert_eq!(
-                webhook.contains("failurePolicy: Fail"),
-                webhook.contains("name: sign.confirmation.")
-            );
-        }
-        assert!(!text.contains("resources:\n    - \"*\""));
-        let header = "# Generated; do not edit. Also printed by `firebreak manifests`.";
-        assert_up_to_date(path, &format!("{header}\n{text}"));
+fn data_webhooks_get_no_secrets_and_fail_open() {
+    let text = to_yaml(ManifestPart::Data).unwrap();
+    assert!(!text.contains("secrets"));
+    assert!(!text.contains("resources:\n    - \"*\""));
+
+    // Only a write of a confirmation's signature waits for firebreak, or it could be forged in an outage.
+    for webhook in text.split("\n- ") {
+        assert_eq!(
+            webhook.contains("failurePolicy: Fail"),
+            webhook.contains("name: sign.confirmation.")
+        );
     }
 }
 
@@ -156,21 +134,17 @@ fn resource_plurals_and_scopes_match_upstream_crds() {
 
 #[test]
 fn only_chaos_and_policy_webhooks_fail_closed() {
-    for configuration in [
-        validating_configuration(MatchConditionSupport::Known),
-        validating_configuration(MatchConditionSupport::Unknown),
-    ] {
-        for webhook in configuration["webhooks"].as_array().unwrap() {
-            let name = as_string(&webhook["name"]);
-            let fail_closed = webhook["failurePolicy"] == "Fail";
-            for rule in webhook["rules"].as_array().unwrap() {
-                let native = ["", "apps", "batch", "networking.k8s.io"]
-                    .contains(&as_string(&rule["apiGroups"][0]));
-                let narrow =
-                    !webhook["objectSelector"].is_null() || !webhook["matchConditions"].is_null();
-                assert!(!(fail_closed && native) || narrow, "{name} can block the cluster");
-                assert!(!(fail_closed && rule["operations"] == json!(["UPDATE"])), "{name}");
-            }
+    let configuration = validating_configuration();
+    for webhook in configuration["webhooks"].as_array().unwrap() {
+        let name = as_string(&webhook["name"]);
+        let fail_closed = webhook["failurePolicy"] == "Fail";
+        for rule in webhook["rules"].as_array().unwrap() {
+            let native = ["", "apps", "batch", "networking.k8s.io"]
+                .contains(&as_string(&rule["apiGroups"][0]));
+            let narrow =
+                !webhook["objectSelector"].is_null() || !webhook["matchConditions"].is_null();
+            assert!(!(fail_closed && native) || narrow, "{name} can block the cluster");
+            assert!(!(fail_closed && rule["operations"] == json!(["UPDATE"])), "{name}");
         }
     }
 }
@@ -179,12 +153,9 @@ fn only_chaos_and_policy_webhooks_fail_closed() {
 /// namespace with the `control-plane` label would bypass the webhook.
 #[test]
 fn configurations_opt_out_of_the_aks_admissions_enforcer() {
-    let supported = MatchConditionSupport::Known;
-    for configuration in [
-        validating_configuration(supported),
-        deletion_configuration(supported),
-        mutating_configuration(supported),
-    ] {
+    for configuration in
+        [validating_configuration(), deletion_configuration(), mutating_configuration()]
+    {
         let annotations = &configuration["metadata"]["annotations"];
         assert_eq!(annotations["admissions.enforcer/disabled"], "true", "{annotations}");
     }
@@ -192,11 +163,7 @@ fn configurations_opt_out_of_the_aks_admissions_enforcer() {
 
 #[test]
 fn webhooks_are_narrowly_scoped() {
-    let all = [
-        validating_configuration(MatchConditionSupport::Known),
-        validating_configuration(MatchConditionSupport::Unknown),
-        deletion_configuration(MatchConditionSupport::Known),
-    ];
+    let all = [validating_configuration(), deletion_configuration()];
     for webhook in all.iter().flat_map(|it| it["webhooks"].as_array().unwrap()) {
         let name = as_string(&webhook["name"]);
         assert_eq!(webhook["matchPolicy"], "Equivalent", "{name}");
@@ -231,53 +198,48 @@ fn backup_webhook_matches_only_databases_and_fails_open() {
         .map(|row| (row.group.to_owned(), row.plural.to_owned()))
         .collect();
     assert_eq!(databases.len(), backup::kinds().count());
-    for conditions in [MatchConditionSupport::Known, MatchConditionSupport::Unknown] {
-        let configuration = mutating_configuration(conditions);
-        let webhooks = configuration["webhooks"].as_array().unwrap();
-        let mut operations = Vec::new();
-        // The others record users on firebreak's own kinds, and keep stopped chaos stopped.
-        let is_for_backups = |webhook: &&Value| {
-            let mut rules = webhook["rules"].as_array().unwrap().iter();
-            webhook["name"] != "hold.chaos.firebreak.dev"
-                && rules.any(|rule| rule["apiGroups"] != json!(["firebreak.dev"]))
-        };
-        for webhook in webhooks.iter().filter(is_for_backups) {
-            let fixed = [
-                ("failurePolicy", "Ignore"),
-                ("matchPolicy", "Equivalent"),
-                ("reinvocationPolicy", "IfNeeded"),
-                ("sideEffects", "None"),
-            ];
-            for (key, value) in fixed {
-                assert_eq!(webhook[key], value, "{key}");
-            }
-            assert!(webhook["timeoutSeconds"].as_u64().unwrap() <= 5);
-            let has_conditions = webhook["matchConditions"].is_array();
-            assert_eq!(has_conditions, conditions == MatchConditionSupport::Known);
-            let excluded = &webhook["namespaceSelector"]["matchExpressions"][0];
-            assert!(string_list(&excluded["values"]).contains(&"firebreak".to_owned()));
-            let mut matched = BTreeSet::new();
-            for rule in webhook["rules"].as_array().unwrap() {
-                let group = string_list(&rule["apiGroups"]).remove(0);
-                let plurals = string_list(&rule["resources"]).into_iter();
-                matched.extend(plurals.map(|plural| (group.clone(), plural)));
-            }
-            assert_eq!(matched, databases);
-            operations.extend(string_list(&webhook["rules"][0]["operations"]));
+    let configuration = mutating_configuration();
+    let webhooks = configuration["webhooks"].as_array().unwrap();
+    let mut operations = Vec::new();
+    // The others record users on firebreak's own kinds, and keep stopped chaos stopped.
+    let is_for_backups = |webhook: &&Value| {
+        let mut rules = webhook["rules"].as_array().unwrap().iter();
+        webhook["name"] != "hold.chaos.firebreak.dev"
+            && rules.any(|rule| rule["apiGroups"] != json!(["firebreak.dev"]))
+    };
+    for webhook in webhooks.iter().filter(is_for_backups) {
+        let fixed = [
+            ("failurePolicy", "Ignore"),
+            ("matchPolicy", "Equivalent"),
+            ("reinvocationPolicy", "IfNeeded"),
+            ("sideEffects", "None"),
+        ];
+        for (key, value) in fixed {
+            assert_eq!(webhook[key], value, "{key}");
         }
-        operations.dedup();
-        assert_eq!(operations, ["CREATE", "UPDATE"]);
+        assert!(webhook["timeoutSeconds"].as_u64().unwrap() <= 5);
+        assert!(webhook["matchConditions"].is_array());
+        let excluded = &webhook["namespaceSelector"]["matchExpressions"][0];
+        assert!(string_list(&excluded["values"]).contains(&"firebreak".to_owned()));
+        let mut matched = BTreeSet::new();
+        for rule in webhook["rules"].as_array().unwrap() {
+            let group = string_list(&rule["apiGroups"]).remove(0);
+            let plurals = string_list(&rule["resources"]).into_iter();
+            matched.extend(plurals.map(|plural| (group.clone(), plural)));
+        }
+        assert_eq!(matched, databases);
+        operations.extend(string_list(&webhook["rules"][0]["operations"]));
     }
+    operations.dedup();
+    assert_eq!(operations, ["CREATE", "UPDATE"]);
 }
 
 /// A rule without `resourceNames` would grant access to all Secrets.
 #[test]
-fn rbac_grants_only_the_secret_of_the_shipped_backup_defaults() {
+fn rbac_grants_only_the_secret_of_drafted_backup_defaults() {
     let role = document("manifests/rbac.yaml", "ClusterRole", "firebreak-backups");
-    let defaults = document("policies/backup-defaults.yaml", "BackupDefaults", "default");
-    let secret = &defaults["spec"]["storage"]["s3"]["credentialsSecret"];
     let rule = json!({"apiGroups": [""], "resources": ["secrets"], "verbs": ["list"],
-        "resourceNames": [secret]});
+        "resourceNames": ["backup-credentials"]});
     assert_eq!(role["rules"], json!([rule]));
 }
 

@@ -4,6 +4,7 @@ kind: CustomResourceDefinition
 metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-2"
+    kustomize.toolkit.fluxcd.io/prune: disabled
   name: backupdefaults.firebreak.dev
 spec:
   group: firebreak.dev

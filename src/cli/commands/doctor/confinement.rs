@@ -10,6 +10,7 @@ use serde_json::json;
 use super::observation::Observation;
 use super::observe::{dry_run, send};
 use super::report::{Check, Finding, Status};
+use super::webhook::REINSTALL;
 use crate::admit::ping::DRY_RUN_NAME;
 use crate::server::manifests::NAME;
 
@@ -42,10 +43,10 @@ pub(super) fn check(observed: &Observation) -> Finding {
         ),
         Ok(false) => check
             .finding(
-                Status::Warning,
+                Status::Problem,
                 "firebreak's ServiceAccount is not confined, so its token can give full control of the cluster",
             )
-            .fix("on Kubernetes 1.30 or later, set the chart value rbac.confine=true, or `kubectl apply --filename manifests/confinement.yaml` with your namespace in its ServiceAccount's name; see docs/reference/security.md"),
+            .fix(format!("on Kubernetes 1.30 or later, which firebreak needs, {REINSTALL}")),
         Err(error) => {
             let mut finding = check.not_verified(
                 "no dry run has confirmed that firebreak's ServiceAccount is confined",
@@ -87,7 +88,7 @@ mod tests {
         let mut observed = Observation::with([]);
         for (is_confined, status, text) in [
             (Ok(true), Status::Ok, "limits"),
-            (Ok(false), Status::Warning, "rbac.confine"),
+            (Ok(false), Status::Problem, "Kubernetes 1.30"),
             (Err("forbidden".to_owned()), Status::Note, "impersonate"),
         ] {
             observed.is_confined = is_confined;

@@ -13,10 +13,9 @@ use crate::model::inventory::{
 };
 use crate::server::manifests::data_guard::{NAME, validating_configuration};
 use crate::server::manifests::rbac::may_keep_volumes;
-use crate::server::manifests::webhooks::MatchConditionSupport;
 
 const UNKNOWN: &str = "it is unknown whether deletions of databases are judged";
-const REGISTER: &str = "set the chart value webhooks.guardData=true, or add the kustomize component overlays/components/guard-data";
+const REGISTER: &str = "set the chart value webhooks.guardData=true, or apply your manifests with manifests/guard-data.yaml";
 const ADD_POLICY: &str = "add `deletions: {require: Confirmation, evenIfDataStays: true, keepVolumes: true}` to the spec of a policy that protects your databases";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
@@ -72,7 +71,7 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
 /// Returns a finding unless the configuration is whole, and the guard has denied a dry run through it.
 fn malfunction(observed: &Observation, webhooks: &[Webhook]) -> Option<Finding> {
     let check = Check::Data;
-    let shipped = validating_configuration(MatchConditionSupport::Unknown);
+    let shipped = validating_configuration();
     let mut names =
         shipped["webhooks"].as_array()?.iter().filter_map(|webhook| webhook["name"].as_str());
     if let Some(name) = names.find(|name| webhooks.iter().all(|webhook| webhook.name != *name)) {
@@ -187,7 +186,7 @@ fn unkept_volume(policies: &PolicySet, inventory: &Inventory) -> Option<Finding>
     Some(finding.fix(if volume.keeping == Keeping::Reset {
         "something has reset its reclaim policy, and firebreak leaves it so; set Retain in the operator's own setting, or on the volume"
     } else {
-        "set the chart value rbac.keepVolumes=true, or add the kustomize component overlays/components/keep-volumes"
+        "set the chart value rbac.keepVolumes=true, or apply your manifests with manifests/volumes.yaml"
     }))
 }
 
@@ -296,7 +295,7 @@ pub(super) mod tests {
 
     pub(in crate::cli::commands::doctor) fn register(observed: &mut Observation) {
         let mut webhooks = observed.webhooks.clone().unwrap();
-        let shipped = validating_configuration(MatchConditionSupport::Known);
+        let shipped = validating_configuration();
         for (webhook, shipped) in webhooks.iter_mut().zip(shipped["webhooks"].as_array().unwrap()) {
             webhook.name = shipped["name"].as_str().unwrap().to_owned();
         }

@@ -186,15 +186,14 @@ fn runs_without_cluster_role_binding(observed: &Observation, inventory: &Invento
 /// Reports the namespaces whose label has not enabled runs.
 fn unbound_namespaces(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
     let namespaces = enabling::to_bind(inventory);
-    let first = namespaces.first().filter(|_| observed.list_errors().next().is_none())?;
+    if namespaces.is_empty() || observed.list_errors().next().is_some() {
+        return None;
+    }
+
     let fix = if enabling::may_bind(inventory) {
         "try again in a few seconds; if it stays, read the log of firebreak's leader".to_owned()
     } else {
-        format!(
-            "set the chart value runs.byLabel=true; without confinement, also run `kubectl create rolebinding {role} --namespace {first} --clusterrole {role} --serviceaccount {}:{NAME}`",
-            observed.namespace,
-            role = enabling::ROLE
-        )
+        "set the chart value runs.byLabel=true, or apply your manifests with manifests/run-access.yaml and manifests/run-bindings.yaml".to_owned()
     };
     let message = format!("runs are not enabled in {}, despite the label", namespaces.join(", "));
     Some(Check::Runs.finding(Status::Problem, message).fix(fix))
@@ -355,7 +354,7 @@ mod tests {
             egress(&observed, &observed.cluster.inventory()).is_some()
         };
         let network = documents(include_str!("../../../../manifests/network.yaml"));
-        let runs = documents(include_str!("../../../../manifests/chart/files/runs.yaml"));
+        let runs = documents(include_str!("../../../../manifests/run-access.yaml"));
         assert!(is_blocked(network.clone()));
         assert!(!is_blocked([network, runs].concat()));
         assert!(!is_blocked(Vec::new()));

@@ -11,7 +11,7 @@ use crate::api::history::intervention::Area;
 use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, GroupId, Inventory};
 
-const RECOMMENDED: &str = "turn every guard on: upgrade the release with `--reuse-values --values manifests/chart/values-recommended.yaml`, or apply overlays/recommended";
+const TURN_ON: &str = "turn every guard on: upgrade the release with `--reset-then-reuse-values --set webhooks.guardPods=true,webhooks.guardData=true`, or apply all of manifests/install.yaml";
 const DRAFT: &str = "apply the draft policies, which deny nothing yet: `firebreak init policy --context --edition 2027 | kubectl apply --filename -`";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
@@ -150,7 +150,7 @@ pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Ve
     let guards = Protection::of(observed, findings).guards;
     let missing = guards.iter().filter_map(|guard| {
         let fix = match guard.state {
-            State::Off => RECOMMENDED,
+            State::Off => TURN_ON,
             State::NoPolicy if guard.overridden == 0 => DRAFT,
             State::Enforced
             | State::Partial
@@ -182,7 +182,7 @@ fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> St
         return format!("see \"{}\" below: {message}", check.heading());
     }
     if has(State::Off) {
-        return RECOMMENDED.to_owned();
+        return TURN_ON.to_owned();
     }
     if has(State::Watched) || guards.iter().any(|guard| guard.watched > 0) {
         return enforce(policies);
@@ -374,7 +374,7 @@ mod tests {
         use State::{Enforced, NotVerified, NotWorking, Off};
         let mut observed = guarded("Delete", &json!({}));
         observed.deletion_webhooks = Ok(Vec::new());
-        assert_states(&observed, [Enforced, Off, Enforced], "values-recommended.yaml");
+        assert_states(&observed, [Enforced, Off, Enforced], "webhooks.guardPods=true");
         observed.data_dry_run = DryRun::Admitted;
         observed.policy_dry_run = DryRun::NotSent("forbidden".to_owned());
         assert_states(&observed, [NotVerified, Off, NotWorking], "databases can be deleted");

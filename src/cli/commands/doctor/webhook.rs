@@ -207,7 +207,7 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
         (_, Err(error)) => check.not_verified(unknown, error, GET_CONFIGURATIONS),
         (_, Ok(webhooks)) if webhooks.is_empty() => check
             .finding(Status::Note, "deletions and evictions of pods are not judged")
-            .fix("set the chart value webhooks.guardPods=true, or add the kustomize component overlays/components/guard-pods"),
+            .fix("set the chart value webhooks.guardPods=true, or apply your manifests with manifests/guard-pods.yaml"),
         (DryRun::NotSent(error), Ok(_)) => check.not_verified(unknown, error, "create pods/eviction"),
         (_, Ok(_)) if observed.policy_dry_run == DryRun::DeniedWithoutPing => check
             .finding(Status::NotVerified, "firebreak-deletions exists, but the server is too old to confirm that it is called")

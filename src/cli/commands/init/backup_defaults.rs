@@ -32,7 +32,7 @@ pub(super) struct BackupDefaultsArgs {
     #[arg(long, default_value = "us-east-1")]
     region: String,
     /// Name of the Secret with the bucket's credentials, in the database's namespace
-    #[arg(long, value_name = "NAME", default_value = "backup-credentials")]
+    #[arg(long, value_name = "NAME", default_value = crate::server::manifests::rbac::BACKUP_SECRET)]
     secret: String,
 }
 

@@ -198,7 +198,7 @@ fn with_probe(experiment: &str, group: &Group) -> String {
         format!(
             "{experiment}  # {comment}\n  \
              # It uses the database's own Service and Secret. To let firebreak read that Secret, add\n  \
-             # the label firebreak.dev/runs=enabled to this namespace.\n  \
+             # the label firebreak.dev/runs=enabled to this namespace. It may then read every Secret here, delete pods and run Jobs.\n  \
              safety:\n    probes:\n      - {probe}\n  \
              # The run also fails if clients are not served for longer than this in total.\n  \
              objectives: {{maxDowntime: 10s}}\n"

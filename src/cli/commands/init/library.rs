@@ -274,6 +274,17 @@ impl Draft {
                     .to_owned(),
             );
         }
+        let template = &self.experiment.value()["spec"]["template"]["spec"];
+        let pod = &template["template"]["spec"];
+        let mut account =
+            pod["serviceAccountName"].as_str().or(template["chaosServiceAccount"].as_str());
+        // Even the default account must be listed for a pod that reaches its node.
+        if pod["hostPID"] == true {
+            account = account.or(Some("default"));
+        }
+        if let Some(account) = account {
+            steps.push(crate::run::enabling::account_advice(namespace, account));
+        }
         if probes().any(|probe| probe["exec"].is_object()) {
             steps.push("set the chart value runs.probeExec=true, because a probe runs a command in the target".to_owned());
         }

@@ -21,7 +21,7 @@ use crate::run::suite::{SKIP_ANNOTATION, Suite, join_errors};
 const INTRODUCTION: &str = "\
 # No run of these steps violates a policy, even one in Audit mode. Runs start as soon as you apply this,
 # within the windows of all policies.
-# Its namespaces need the label firebreak.dev/runs=enabled.
+# Its namespaces need the label firebreak.dev/runs=enabled, which lets firebreak delete pods, run Jobs and read Secrets there.
 ";
 
 /// The steps to propose. The last needs Chaos Mesh.

@@ -20,8 +20,7 @@ use crate::run::restore::{Manifests, Restore, Source, database_ports};
 use crate::run::target;
 
 /// Hint appended to the error when the ServiceAccount may not create a scratch instance.
-const RBAC_HINT: &str =
-    "to allow restore drills, give this namespace the label firebreak.dev/runs=enabled";
+const RBAC_HINT: &str = "to allow restore drills, give this namespace the label firebreak.dev/runs=enabled, which lets firebreak delete pods, run Jobs and read Secrets there";
 
 type Prepared = Result<(RestoreStatus, Manifests), Ending>;
 

@@ -35,7 +35,7 @@ const PASS_INTERVAL: Duration = Duration::from_secs(1);
 /// delay before a rejected write is repeated.
 const RESYNC_INTERVAL: Duration = Duration::from_mins(1);
 const MAX_CONCURRENT_WRITES: usize = 16;
-const RBAC_HINT: &str = "firebreak may not write experiments in this namespace; give the namespace the label firebreak.dev/runs=enabled";
+const RBAC_HINT: &str = "firebreak may not write experiments in this namespace; give the namespace the label firebreak.dev/runs=enabled, which lets firebreak delete pods, run Jobs and read Secrets there";
 
 /// The experiments that the API server has rejected, and when.
 type Rejections = BTreeMap<ExperimentKey, (Cause, Instant)>;

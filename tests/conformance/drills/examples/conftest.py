@@ -8,7 +8,7 @@ from harness import images
 from harness.node import Node
 
 # The S3 server is in the cluster, and on another port than 443.
-SETTINGS = ["networkPolicy.egressPorts={8333}", "backups.secrets={backup-credentials}"]
+SETTINGS = ["networkPolicy.egressPorts={8333}"]
 
 
 @pytest.fixture(scope="package")

@@ -126,7 +126,10 @@ class Stack(Namespace, ABC):
             return None if result.returncode else (list(yaml.safe_load_all(result.stdout)), result.stderr)
 
         self.settle()
-        return until(f"the draft of {arguments}", printed, timeout=20, interval=4)
+        objects, notes = until(f"the draft of {arguments}", printed, timeout=20, interval=4)
+        for account in re.findall(r"let runs use the ServiceAccount (\S+):", notes):
+            self.cluster.allow_run_accounts(self.name, account)
+        return objects, notes
 
     def draft(self, key: str) -> list[Object]:
         return self.init("experiment", "--library", key, f"--application=http://app.{self.name}.svc/health")[0]

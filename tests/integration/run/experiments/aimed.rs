@@ -64,6 +64,16 @@ fn printed_experiment_has_no_name_of_the_example() {
 }
 
 #[test]
+fn steps_name_the_service_account_that_the_namespace_must_list() {
+    let project = Project::new();
+    let job = project.aim("orders", "C30", TODAY).describe();
+    assert!(job.contains("let runs use the ServiceAccount orders-secret-drill:"), "{job}");
+
+    let native = project.aim("orders", "C21", TODAY).describe();
+    assert!(!native.contains("firebreak.dev/run-accounts"), "{native}");
+}
+
+#[test]
 fn ramp_has_an_experiment_for_each_step() {
     let expected = [
         "latency: 50ms",

@@ -5,7 +5,6 @@ use firebreak::backup::{Defaults, InjectionContext, Schema, inject};
 use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
 use firebreak::server::manifests::backups::mutating_configuration;
-use firebreak::server::manifests::webhooks::MatchConditionSupport;
 use serde_json::{Value, json};
 
 use crate::server::webhook::match_conditions::condition_holds;
@@ -57,7 +56,7 @@ fn database() -> Object {
 
 /// Whether the request satisfies all match conditions of the webhook for its operation.
 fn reaches_webhook(request: &Request, operation: &str) -> bool {
-    let configuration = mutating_configuration(MatchConditionSupport::Known);
+    let configuration = mutating_configuration();
     let mut webhooks = configuration["webhooks"].as_array().unwrap().iter();
     let webhook = webhooks.find(|it| it["rules"][0]["operations"][0] == operation);
     let conditions = webhook.unwrap()["matchConditions"].as_array().unwrap();

@@ -1,4 +1,4 @@
-# Lets firebreak bind the role firebreak-run-access to itself, and only where the namespace has the label. This needs Kubernetes 1.30 or later.
+# Lets firebreak bind the role firebreak-run-access to itself, and only where the namespace has the label.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

@@ -1,4 +1,4 @@
-# Lets firebreak set a PersistentVolume to Retain, and nothing else. This needs Kubernetes 1.30 or later.
+# Lets firebreak set a PersistentVolume to Retain, and nothing else.
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

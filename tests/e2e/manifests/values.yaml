@@ -1,3 +1,0 @@
-# Chart values for the tests. Everything else is as shipped.
-runs:
-  byLabel: true
