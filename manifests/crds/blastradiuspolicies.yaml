@@ -710,8 +710,7 @@ spec:
                   isolate:
                     description: |-
                       Isolates the namespaces that `protects.namespaces` selects. An object in another namespace cannot
-                      back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
-                      RBAC permission for its fault.
+                      back up, restore or reserve their databases.
                     type: boolean
                   requireConsent:
                     description: |-

@@ -5,22 +5,21 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
+use super::identities::is_rewritten;
 use super::own_object;
-use super::view::View;
 use crate::api::experiment::native::{NativeSpec, PodRemoval};
 use crate::api::experiment::probe::{HttpAuth, ProbeSpec};
-use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::api::experiment::sanctioned::{PreRunBackup, SanctionedExperimentSpec};
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::Permission;
 use crate::guard::policy;
-use crate::run::logins;
+use crate::model::inventory::{Inventory, usual_plural};
+use crate::operators::DatabaseOperator;
 use crate::run::sanctioned::KIND;
 use crate::run::sql_endpoint::{CaSource, SqlEndpoint};
-
-/// Fields that decide what a drill reads, and what it does with that.
-const DRILL_FIELDS: &[&str] = &["database", "native", "recovery"];
+use crate::run::{logins, target};
 
 /// Fields that decide what probes read, and where they send it.
 const PROBE_FIELDS: &[&str] = &["database", "workload", "preflight", "safety", "recovery", "load"];
@@ -49,19 +48,27 @@ impl Requirement {
     }
 }
 
-/// Returns what the sender must be allowed to do. An update needs only what its changes concern, and
-/// any user who may update an experiment may suspend it.
-pub(crate) fn requirements(request: &Request, view: &View) -> Vec<Requirement> {
+/// Returns what the sender must be allowed to do. No policy has a say in this.
+pub(crate) fn requirements(request: &Request, inventory: &Inventory) -> Vec<Requirement> {
     let old = request.old_object.as_ref();
-    match own_object(request) {
-        Some(object) if object.is(GROUP, KIND) => {
-            of_experiment(object, old, &request.target.namespace, Some(view))
-        }
-        Some(object) if object.is(GROUP, crate::run::suite::KIND) => {
-            super::suite::requirements(object, old)
-        }
-        Some(_) | None => Vec::new(),
+    let Some(object) = own_object(request).filter(|object| needs_authorization(object, old)) else {
+        return Vec::new();
+    };
+
+    if object.is(GROUP, KIND) {
+        of_experiment(object, &request.target.namespace, Some(inventory))
+    } else if object.is(GROUP, crate::run::suite::KIND) {
+        super::suite::requirements(object)
+    } else {
+        Vec::new()
     }
+}
+
+/// Whether a write makes its sender the author, or resumes the runs. Anyone who may write the object may suspend them.
+fn needs_authorization(object: &Object, old: Option<&Object>) -> bool {
+    let is_suspended = |object: &Object| object.value()["spec"]["suspend"] == true;
+    let resumes = old.is_some_and(is_suspended) && !is_suspended(object);
+    resumes || is_rewritten(object, old, "suspend")
 }
 
 /// Whether a request sets or changes what the probes of an experiment read.
@@ -71,71 +78,75 @@ pub(crate) fn changes_probes(request: &Request) -> bool {
     PROBE_FIELDS.iter().any(|field| new[field] != old[field])
 }
 
-/// Returns what the author of a new experiment needs under any policies.
-pub(crate) fn of_new_experiment(object: &Object) -> Vec<Requirement> {
-    of_experiment(object, None, &object.reference().namespace, None)
-}
-
-/// `own` is the namespace of the experiment. Without a view, every namespace counts as isolated.
-fn of_experiment(
+/// Returns what the author of an experiment in the namespace `own` needs. The inventory supplies the names that the
+/// database has chosen for its Secrets, and the place of its backup CronJob.
+pub(crate) fn of_experiment(
     object: &Object,
-    old: Option<&Object>,
     own: &str,
-    view: Option<&View>,
+    inventory: Option<&Inventory>,
 ) -> Vec<Requirement> {
-    let Ok(spec) = policy::read::<SanctionedExperimentSpec>(object) else {
+    let Ok(mut spec) = policy::read::<SanctionedExperimentSpec>(object) else {
         return Vec::new();
     };
-    let new = &object.value()["spec"];
-    let old = old.map_or(&Value::Null, |old| &old.value()["spec"]);
-    let changed: BTreeSet<&str> = [new, old]
-        .into_iter()
-        .filter_map(Value::as_object)
-        .flat_map(|fields| fields.keys().map(String::as_str))
-        .filter(|field| new[field] != old[field] && !(*field == "suspend" && spec.suspend))
-        .collect();
-    let changes = |fields: &[&str]| fields.iter().any(|field| changed.contains(field));
+    if let Some(inventory) = inventory {
+        spec = logins::with_real_names(&spec, own, inventory);
+    }
     let target = spec.subject().and_then(|subject| subject.namespace.as_deref()).unwrap_or(own);
+
     let mut required = Vec::new();
-    if spec.restore().is_some() && changes(DRILL_FIELDS) {
+    if spec.restore().is_some() {
         let needed = [("create", "pods"), ("get", "secrets")]
             .map(|(verb, resource)| Permission::new(verb, "", resource, Some(own)));
-        required.extend(Requirement::each(
-            "spec.native.restore",
-            "a restore drill reads the database's data",
-            needed,
-        ));
+        let cause = "a restore drill reads the database's data";
+        required.extend(Requirement::each("spec.native.restore", cause, needed));
     }
-    if changes(PROBE_FIELDS) {
-        let filled = view.map(|view| logins::with_real_names(&spec, own, &view.inventory));
-        required.extend(of_probes(filled.as_ref().unwrap_or(&spec), own, target));
-    }
-    if new["template"]["kind"] == "Job" && !changed.is_empty() {
-        let needed = Permission::new("create", "batch", "jobs", Some(own));
-        required.extend(Requirement::each(
-            "spec.template",
-            "the runs create this Job for you",
-            [needed],
-        ));
-    }
-    let mut reached = remote_namespaces(&new["template"]);
-    reached.insert(target);
-    let is_isolated = view.is_none_or(|view| {
-        view.inventory.unavailable().is_some()
-            || reached.iter().any(|namespace| view.policies.isolates(namespace, &view.inventory))
-    });
-    if is_isolated && !changed.is_empty() {
-        let (field, needed) = match &spec.native {
-            Some(native) => ("spec.native", of_native(native, &spec, own, target)),
-            None => ("spec.template", of_template(&new["template"], own, &reached)),
-        };
-        let cause = match view {
-            Some(_) => "teams are isolated and the runs inject this fault for you",
-            None => "the runs inject this fault for you",
-        };
-        required.extend(Requirement::each(field, cause, needed));
+
+    required.extend(of_probes(&spec, own, target));
+
+    let (field, needed) = match &spec.native {
+        Some(native) => ("spec.native", of_native(native, &spec, own, target)),
+        None => ("spec.template", of_template(&object.value()["spec"]["template"], own, target)),
+    };
+    required.extend(Requirement::each(field, "the runs inject this fault for you", needed));
+
+    if spec.backup.before != PreRunBackup::Never {
+        let needed = of_backup(&spec, own, target, inventory);
+        let cause = "the runs take a backup for you";
+        required.extend(Requirement::each("spec.backup.before", cause, [needed]));
     }
     required
+}
+
+/// Returns the permission with which a user would take the backup before a run.
+fn of_backup(
+    spec: &SanctionedExperimentSpec,
+    own: &str,
+    target: &str,
+    inventory: Option<&Inventory>,
+) -> Permission {
+    let database = inventory
+        .and_then(|inventory| Some(inventory.group(target::find(spec, own, inventory).ok()?)));
+    let operator = match database {
+        Some(database) => DatabaseOperator::of_database(database),
+        None => {
+            spec.subject().and_then(|subject| DatabaseOperator::of_kind(subject.kind_and_group().0))
+        }
+    };
+
+    if let Some(operator) = operator {
+        if let Some(backup) = &operator.backup {
+            let resource = usual_plural(backup.kind);
+            return Permission::new("create", operator.group, &resource, Some(target));
+        }
+        if operator.manual_backup.is_some() {
+            return Permission::new("patch", operator.group, &operator.plural(), Some(target));
+        }
+    }
+
+    // The backup is one more Job of a CronJob, which a central team may keep in a namespace of its own.
+    let cron_job = database.and_then(|group| group.database.as_ref()?.backed_up_by.as_ref());
+    let namespace = cron_job.map_or(target, |(namespace, _)| namespace.as_str());
+    Permission::new("create", "batch", "jobs", Some(namespace))
 }
 
 fn of_probes(spec: &SanctionedExperimentSpec, own: &str, target: &str) -> Vec<Requirement> {
@@ -218,16 +229,17 @@ fn of_native(
 
 /// Requires the permission to create the chaos object where it is created and wherever it acts, as
 /// Chaos Mesh's own webhook does.
-fn of_template(template: &Value, own: &str, reached: &BTreeSet<&str>) -> Vec<Permission> {
+fn of_template(template: &Value, own: &str, target: &str) -> Vec<Permission> {
     let (group, resource) = match template["kind"].as_str().unwrap_or_default() {
         "ChaosEngine" => ("litmuschaos.io", "chaosengines".to_owned()),
         "Job" => ("batch", "jobs".to_owned()),
         kind => ("chaos-mesh.org", kind.to_lowercase()),
     };
+
+    let mut reached = remote_namespaces(template);
+    reached.extend([target, own]);
     reached
-        .iter()
-        .copied()
-        .chain([own])
+        .into_iter()
         .map(|namespace| Permission::new("create", group, &resource, Some(namespace)))
         .collect()
 }
@@ -258,5 +270,57 @@ mod tests {
         assert_eq!(cas(json!({})), 0);
         assert_eq!(cas(json!({"caSecret": "own"})), 1);
         assert_eq!(cas(json!({"caSecret": "own,foreign"})), 2);
+    }
+
+    /// Returns the permissions that a write needs, given the spec before and after it.
+    fn needed(old: Option<&Value>, new: &Value) -> Vec<String> {
+        let experiment = |changes: &Value| {
+            let mut spec = json!({"hypothesis": "It recovers.", "native": {"podDelete": {}},
+                "workload": {"kind": "StatefulSet", "name": "db", "namespace": "shop"}});
+            json_patch::merge(&mut spec, changes);
+            let object = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": KIND, "spec": spec,
+                "metadata": {"name": "kill", "namespace": "team"}});
+            Object::new(object).unwrap()
+        };
+        let request = Request {
+            old_object: old.map(experiment),
+            ..Request::create(experiment(new), crate::base::request::User::named("carol"))
+        };
+
+        let required = requirements(&request, &Inventory::new_unavailable("not listed"));
+        required.iter().map(|requirement| requirement.any_of[0].to_string()).collect()
+    }
+
+    #[test]
+    fn every_change_but_suspending_needs_all_permissions() {
+        let probe = json!({"name": "up", "exec": {"command": ["true"], "member": "Any"}});
+        let running = json!({"safety": {"probes": [probe]}});
+        let changed = |field: &str, value: Value| {
+            let mut spec = running.clone();
+            spec[field] = value;
+            spec
+        };
+        let suspended = changed("suspend", json!(true));
+        let all = ["create pods/exec in namespace shop", "delete pods in namespace shop"];
+
+        assert_eq!(needed(None, &suspended), all);
+        assert_eq!(needed(Some(&running), &changed("targets", json!("Primary"))), all);
+        assert_eq!(needed(Some(&suspended), &running), all);
+        assert_eq!(needed(Some(&running), &suspended), [""; 0]);
+        assert_eq!(needed(Some(&running), &running), [""; 0]);
+    }
+
+    #[test]
+    fn backup_before_a_run_needs_the_permission_to_take_it() {
+        for (kind, expected) in [
+            ("Cluster.postgresql.cnpg.io", "create backups"),
+            ("PerconaXtraDBCluster", "create perconaxtradbclusterbackups"),
+            ("PostgresCluster", "patch postgresclusters"),
+            ("StatefulSet", "create jobs"),
+        ] {
+            let spec = json!({"workload": null, "backup": {"before": "IfStale"},
+                "database": {"kind": kind, "name": "db"}});
+            assert_eq!(needed(None, &spec)[1], format!("{expected} in namespace team"));
+        }
     }
 }

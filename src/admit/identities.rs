@@ -10,7 +10,7 @@ use super::own_object;
 use super::view::View;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::policy::{EXEMPTION, GROUP};
-use crate::base::identity::{ANNOTATIONS, APPROVER, AUTHOR, AUTHOR_GROUPS, REQUESTER};
+use crate::base::identity::{self, ANNOTATIONS, APPROVER, AUTHOR, AUTHOR_GROUPS, REQUESTER};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::Permission;
@@ -45,7 +45,7 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
         Identities { users: old.map(recorded).unwrap_or_default(), ..Identities::default() };
     let only = |key| BTreeMap::from([(key, user.clone())]);
     let with_groups = || {
-        let groups = Value::from(request.user.groups.clone()).to_string();
+        let groups = Value::from(identity::groups_to_record(&request.user)).to_string();
         BTreeMap::from([(AUTHOR, user.clone()), (AUTHOR_GROUPS, groups)])
     };
     match object.reference().kind.as_str() {
@@ -56,7 +56,7 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
                 result.users = only(REQUESTER);
             }
             if sets(&["spec", "approvedBy"]) {
-                result.approve(request, view);
+                result.approve(request);
                 result.denial = self_approval(object, &result.users, view);
             } else if differs(&["spec", "approvedBy"]) {
                 result.users.remove(APPROVER);
@@ -73,7 +73,7 @@ pub(crate) fn identities(request: &Request, view: &View, account: &str) -> Optio
                 result.users = with_groups();
             }
             if sets(&["metadata", "annotations", APPROVED_ANNOTATION]) {
-                result.approve(request, view);
+                result.approve(request);
             }
             if differs(&["spec"]) {
                 result.deferred = std::mem::take(&mut result.requirements);
@@ -105,14 +105,10 @@ pub(crate) fn is_from_suite(request: &Request, account: &str) -> bool {
 
 impl Identities {
     /// Records the sender as the approver of a run, or of all runs of an experiment.
-    fn approve(&mut self, request: &Request, view: &View) {
+    fn approve(&mut self, request: &Request) {
         self.users.insert(APPROVER, request.user.name.clone());
         let is_run = request.target.kind == RUN_KIND;
-        let verbs = [
-            (is_run && request.old_object.is_none()).then_some("patch"),
-            (view.policies.needs_approve_verb() || view.inventory.unavailable().is_some())
-                .then_some("approve"),
-        ];
+        let verbs = [(is_run && request.old_object.is_none()).then_some("patch"), Some("approve")];
         let permissions = verbs.into_iter().flatten().map(|verb| {
             Permission::new(verb, GROUP, "experimentruns", Some(&request.target.namespace))
         });

@@ -60,6 +60,16 @@ pub(crate) fn unwilling_namespace<'e>(
     named_namespaces(experiment).find(|target| policies.lacks_consent(target, own, inventory))
 }
 
+/// Returns a namespace that an experiment names, and that has not consented to it, whether or not a policy asks for that.
+pub(crate) fn namespace_without_consent<'e>(
+    experiment: &'e Object,
+    view: &View,
+) -> Option<&'e str> {
+    let own = &experiment.reference().namespace;
+    named_namespaces(experiment)
+        .find(|target| !view.policies.has_consent(target, own, &view.inventory))
+}
+
 fn named_namespaces(experiment: &Object) -> impl Iterator<Item = &str> {
     let spec = &experiment.value()["spec"];
     let subjects = ["database", "workload"].into_iter();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::access::{Requirement, of_new_experiment};
+use super::access::{Requirement, of_experiment};
 use super::configuration::validated;
 use super::obstacles::obstacles;
 use super::windows::closed_windows;
@@ -297,16 +297,12 @@ pub(crate) fn grid(
 }
 
 /// Returns what the author of a suite needs: all that its experiments need, for any database that it
-/// may ever select. Suspending a suite needs nothing.
-pub(super) fn requirements(object: &Object, old: Option<&Object>) -> Vec<Requirement> {
+/// may ever select.
+pub(super) fn requirements(object: &Object) -> Vec<Requirement> {
     let Ok(suite) = Suite::compile(object) else {
         return Vec::new();
     };
-    let resumes =
-        !suite.spec.suspend && old.is_some_and(|old| old.value()["spec"]["suspend"] == true);
-    if !resumes && !super::identities::is_rewritten(object, old, "suspend") {
-        return Vec::new();
-    }
+
     let namespaces: Vec<Option<&str>> =
         match object.value()["spec"]["selector"]["namespaces"].as_array() {
             Some(names) if names.len() <= MAX_CHECKED_NAMESPACES => {
@@ -318,7 +314,7 @@ pub(super) fn requirements(object: &Object, old: Option<&Object>) -> Vec<Require
     let samples = suite.spec.steps.iter().flat_map(|step| suite.samples(step));
     let mut causes = BTreeMap::new();
     for required in Requirement::each("spec", "a suite creates experiments for you", [create])
-        .chain(samples.flat_map(|sample| of_new_experiment(&sample)))
+        .chain(samples.flat_map(|sample| of_experiment(&sample, SAMPLE_NAMESPACE, None)))
     {
         for namespace in &namespaces {
             let any_of: Vec<Permission> = required

@@ -23,6 +23,22 @@ pub(crate) const APPLIED_BY: &str = "firebreak.dev/applied-by";
 
 pub(crate) const ANNOTATIONS: [&str; 4] = [AUTHOR, AUTHOR_GROUPS, REQUESTER, APPROVER];
 
+/// Pseudo-group of an author whom the API server authenticated with further attributes, as a cloud's IAM does. Those
+/// can be credentials, so they are not recorded, and a later check may miss permissions that admission has found.
+pub(crate) const EXTERNAL_IDENTITY: &str = "firebreak:external-identity";
+
+/// Returns the value of [`AUTHOR_GROUPS`] for a user.
+pub(crate) fn groups_to_record(user: &User) -> Vec<String> {
+    let mut groups = user.groups.clone();
+    groups.retain(|group| group != EXTERNAL_IDENTITY);
+
+    // Kubernetes' own attributes only name the credential and its pod.
+    if user.extra.keys().any(|key| !key.starts_with("authentication.kubernetes.io/")) {
+        groups.push(EXTERNAL_IDENTITY.to_owned());
+    }
+    groups
+}
+
 /// Returns the recorded author of an object. Releases up to 0.3.0 recorded no groups.
 pub(crate) fn author(object: &Object) -> Option<User> {
     let user = User::named(object.annotation(AUTHOR)?);
@@ -67,5 +83,25 @@ pub(crate) fn describe(recorded: Option<&str>, comment: Option<&str>) -> Option<
         }
         (Some(user), _) => Some(user.to_owned()),
         (None, comment) => comment.map(|comment| format!("{comment} (not verified)")),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_attributes_of_another_authenticator_mark_an_external_identity() {
+        for (attribute, expected) in [
+            ("authentication.kubernetes.io/credential-id", &["team"][..]),
+            ("iam.gke.io/user-assertion", &["team", EXTERNAL_IDENTITY]),
+        ] {
+            let user = User {
+                groups: vec![EXTERNAL_IDENTITY.to_owned(), "team".to_owned()],
+                extra: [(attribute.to_owned(), vec!["value".to_owned()])].into(),
+                ..User::named("ann")
+            };
+            assert_eq!(groups_to_record(&user), expected);
+        }
     }
 }

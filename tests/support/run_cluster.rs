@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::ops::Deref;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
 use std::time::Duration;
 
@@ -21,7 +21,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 use tokio::time::{Instant, sleep_until};
 
-use super::fake_api::{Action, FakeApi, Hook, Write};
+use super::fake_api::{Action, FakeApi, Hook, Reply, Write};
 use super::objects::{FIREBREAK, blast_radius_policy, resource};
 use super::world::World;
 
@@ -29,6 +29,8 @@ pub(crate) const GROUP: &str = "/apis/firebreak.dev/v1alpha1";
 pub(crate) const RUN: &str = "/apis/firebreak.dev/v1alpha1/namespaces/db/experimentruns/drill-now";
 pub(crate) const POD: &str = "/api/v1/namespaces/db/pods/ledger-";
 
+/// The recorded author of the experiments.
+const AUTHOR: &str = "ann";
 /// The time at which [`clock`] starts.
 const START: &str = "2026-10-01T10:00:00Z";
 /// The kinds that are not part of the cluster view.
@@ -41,6 +43,8 @@ pub(crate) struct RunCluster {
     api: FakeApi,
     kubelet: Arc<Mutex<Kubelet>>,
     cache: Arc<ViewCache>,
+    /// Number of SubjectAccessReviews that are still to fail.
+    failing_reviews: Arc<AtomicUsize>,
 }
 
 /// Starts the pods that replace deleted ones.
@@ -125,10 +129,12 @@ impl RunCluster {
             api: FakeApi::default(),
             kubelet: Arc::new(Mutex::new(kubelet)),
             cache: Arc::default(),
+            failing_reviews: Arc::default(),
         };
 
         cluster.configure(|settings| settings.latency = Duration::from_millis(5));
         cluster.date_new_runs();
+        cluster.authorize_author();
         cluster.recreate_deleted_pods();
         cluster.keep_view_current();
         cluster.add_namespace("db", experiment);
@@ -143,6 +149,31 @@ impl RunCluster {
             }
             Action::Pass
         });
+    }
+
+    /// Grants [`AUTHOR`] and GitOps controllers everything, and other users nothing.
+    fn authorize_author(&self) {
+        let failing = Arc::clone(&self.failing_reviews);
+        self.hook(move |_, request| {
+            if !request.path().ends_with("/subjectaccessreviews") {
+                return Action::Pass;
+            }
+            if failing.load(Ordering::SeqCst) > 0 {
+                failing.fetch_sub(1, Ordering::SeqCst);
+                return Action::fail(500, "etcd is unavailable");
+            }
+
+            let mut review = request.body.clone();
+            let user = review["spec"]["user"].as_str().unwrap();
+            let is_allowed = user == AUTHOR || user.ends_with(":kustomize-controller");
+            review["status"] = json!({"allowed": is_allowed});
+            Action::Respond(Reply::ok(&review))
+        });
+    }
+
+    /// Fails the next `count` SubjectAccessReviews.
+    pub(crate) fn fail_access_reviews(&self, count: usize) {
+        self.failing_reviews.store(count, Ordering::SeqCst);
     }
 
     fn recreate_deleted_pods(&self) {
@@ -186,8 +217,9 @@ impl RunCluster {
         self.create(resource("apps/v1", "StatefulSet", &format!("{namespace}/ledger"), &set));
 
         let name = format!("{namespace}/drill");
-        let fields = json!({"spec": experiment,
-            "metadata": {"generation": 1, "creationTimestamp": "2026-10-01T09:00:00Z"}});
+        let metadata = json!({"generation": 1, "creationTimestamp": "2026-10-01T09:00:00Z",
+            "annotations": {"firebreak.dev/author": AUTHOR}});
+        let fields = json!({"spec": experiment, "metadata": metadata});
         self.create(resource(FIREBREAK, "SanctionedExperiment", &name, &fields));
     }
 

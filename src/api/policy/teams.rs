@@ -14,8 +14,7 @@ pub(crate) struct TeamsSpec {
     #[schemars(with = "EnforcementAction")]
     pub(crate) enforcement: Option<EnforcementAction>,
     /// Isolates the namespaces that `protects.namespaces` selects. An object in another namespace cannot
-    /// back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
-    /// RBAC permission for its fault.
+    /// back up, restore or reserve their databases.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) isolate: bool,
     /// If true, a SanctionedExperiment in another namespace may target the protected namespaces only if

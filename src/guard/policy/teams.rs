@@ -4,8 +4,8 @@ use std::borrow::Cow;
 
 use super::context::{LimitContext, ReachedGroup};
 use super::{Enforcement, Policy, PolicySet, Reason, Violation};
-use crate::api::policy::BlastRadiusPolicySpec;
 use crate::api::policy::teams::{Approvable, TeamsSpec};
+use crate::api::policy::{BlastRadiusPolicySpec, EnforcementAction};
 use crate::base::gitops::{self, Deployer};
 use crate::base::object::{Object, Unreadable};
 use crate::base::selector_text::is_dns_label;
@@ -28,7 +28,16 @@ pub(super) fn compile(
     );
 
     let enforcement = Enforcement::from(teams.enforcement.unwrap_or(spec.enforcement));
-    if enforcement == Enforcement::Deny { teams } else { TeamsSpec::default() }
+    if enforcement == Enforcement::Deny {
+        return teams;
+    }
+
+    // A GitOps controller needs consent in any mode, so the list that gives it stays.
+    TeamsSpec {
+        enforcement: Some(EnforcementAction::Audit),
+        trusted_namespaces: teams.trusted_namespaces,
+        ..TeamsSpec::default()
+    }
 }
 
 impl Policy {
@@ -46,16 +55,6 @@ impl PolicySet {
     /// Whether any policy isolates teams.
     pub(crate) fn isolates_teams(&self) -> bool {
         self.policies().iter().any(|policy| policy.teams.isolate)
-    }
-
-    /// Whether a namespace is isolated, or may be because the policies are not all known.
-    pub(crate) fn isolates(&self, namespace: &str, inventory: &Inventory) -> bool {
-        self.is_incomplete() || self.teams_of(namespace, inventory).any(|teams| teams.isolate)
-    }
-
-    /// Whether approving a run needs the verb `approve` in addition to `patch`.
-    pub(crate) fn needs_approve_verb(&self) -> bool {
-        self.is_incomplete() || self.isolates_teams() || self.guards_runs()
     }
 
     /// Returns the name of a policy under which a run on this target needs a second person.
@@ -101,16 +100,17 @@ impl PolicySet {
             && !self.trusts(target, source, inventory)
     }
 
-    fn trusts(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
-        let mut trusted =
-            self.teams_of(target, inventory).flat_map(|teams| &teams.trusted_namespaces);
-        target == source
-            || trusted.any(|name| name == source)
-            || inventory.namespace_trusts(target, source)
+    /// Whether the namespace `target` has consented to experiments from `source`, itself or through a policy in any mode.
+    pub(crate) fn has_consent(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
+        is_trusted(self.teams_of(target, inventory), target, source, inventory)
     }
 
-    fn is_incomplete(&self) -> bool {
-        self.is_outdated() || !self.broken().is_empty()
+    /// Whether the rules of enforced policies make an exception for `source`. A policy that only watches lifts none.
+    fn trusts(&self, target: &str, source: &str, inventory: &Inventory) -> bool {
+        let enforced = self
+            .teams_of(target, inventory)
+            .filter(|teams| teams.enforcement != Some(EnforcementAction::Audit));
+        is_trusted(enforced, target, source, inventory)
     }
 
     fn teams_of<'a>(
@@ -128,6 +128,18 @@ impl PolicySet {
     fn with_second_person(&self, objects: Approvable) -> impl Iterator<Item = &Policy> {
         self.policies().iter().filter(move |policy| policy.teams.second_person.contains(&objects))
     }
+}
+
+fn is_trusted<'t>(
+    sections: impl Iterator<Item = &'t TeamsSpec>,
+    target: &str,
+    source: &str,
+    inventory: &Inventory,
+) -> bool {
+    let mut trusted = sections.flat_map(|teams| &teams.trusted_namespaces);
+    target == source
+        || trusted.any(|name| name == source)
+        || inventory.namespace_trusts(target, source)
 }
 
 /// Denies declared chaos that would reserve another team's database, although RBAC gives its

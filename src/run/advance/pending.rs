@@ -1,11 +1,12 @@
 //! The `Pending` phase: adds the finalizer, so that the run cannot be deleted before it is closed,
-//! and waits for approval.
+//! and waits for approval and for the check of its author.
 
 use std::time::Duration;
 
 use super::transition::Transition;
-use crate::api::experiment::status::RunPhase;
+use crate::api::experiment::status::{CheckOutcome, RunPhase};
 use crate::run::effect::RunEffect;
+use crate::run::observed::TargetingErrorReason;
 use crate::run::state::due;
 
 /// Polling interval while waiting for the finalizer or for approval.
@@ -16,14 +17,19 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     let late = transition.since(Some(due)) > transition.plan.starting_deadline;
     // A dry run needs no approval: the approver may want to see what would be hit.
     let unapproved = transition.run.unapproved && !transition.run.spec.dry_run;
-    if late && unapproved {
+    let mut checks = transition.observed.checks.iter();
+    let authorization = checks.find(|check| check.name == TargetingErrorReason::Denied.name());
+
+    if let Some(denial) = authorization.filter(|check| late || check.result == CheckOutcome::Bad) {
+        transition.skip(&denial.name, &denial.seen);
+    } else if late && unapproved {
         transition.skip("NotApproved", "not approved before the starting deadline");
     } else if late {
         transition.skip("TooLate", "missed the starting deadline");
     } else if !transition.run.held {
         transition.request(RunEffect::Hold);
         transition.wait(POLL_INTERVAL);
-    } else if unapproved {
+    } else if unapproved || authorization.is_some() {
         transition.wait(POLL_INTERVAL);
     } else {
         transition.enter(RunPhase::Preflight, "started");

@@ -130,7 +130,7 @@ impl ValidatingWebhook {
                 && !is_from_suite(request, &lookups.account)
             {
                 let view = self.outlook.view((self.now)());
-                let mut required = requirements(request, &view);
+                let mut required = requirements(request, &view.inventory);
                 required.extend(
                     identities(request, &view, &lookups.account).unwrap_or_default().deferred,
                 );

@@ -246,6 +246,10 @@ fn needs() -> Vec<(Value, [&'static str; 3])> {
         (native("scale", json!({"by": 1, "duration": "1m"})), ["patch", "statefulsets/scale", ""]),
         (native("drain", json!({"duration": "1m"})), ["patch", "nodes", ""]),
         (json!({"native": null, "template": template}), ["create", "podchaos", ""]),
+        (
+            json!({"workload": null, "database": {"kind": "Cluster", "name": "orders"}, "backup": {"before": "Always"}}),
+            ["create", "backups", ""],
+        ),
     ]
 }
 
@@ -257,26 +261,84 @@ pub(crate) fn author_needs_what_the_experiment_uses(cluster: &TestCluster) {
         "carol",
         &json!({"verbs": ["create"], "resources": ["sanctionedexperiments", "experimentruns"]}),
     );
-    let foreign = experiment(&json!({"workload": {"namespace": "default"}}));
-    expect(cluster, "carol", &foreign, None);
     let sql = json!({"engine": "MySQL", "host": "127.0.0.1", "database": "app", "credentialsSecret": "login"});
     let logs_in = experiment(&json!({"safety": {"probes": [{"name": "sql", "sql": sql}]}}));
-    expect(cluster, "carol", &logs_in, Some("get secrets/login"));
+    for missing in ["allowed to get secrets/login", "allowed to delete pods"] {
+        expect(cluster, "carol", &logs_in, Some(missing));
+    }
+
     let approved =
         forged("ExperimentRun", "own", &json!({"experiment": "kill", "approvedBy": "bob"}));
     expect(cluster, "carol", &approved, Some("allowed to patch experimentruns"));
     grant(&sandbox, "carol", &json!({"verbs": ["patch"], "resources": ["experimentruns"]}));
-    expect(cluster, "carol", &approved, None);
-
-    sandbox.create(&forged("BlastRadiusPolicy", "isolation", &json!({"teams": {"isolate": true}})));
     expect(cluster, "carol", &approved, Some("allowed to approve experimentruns"));
-    expect(cluster, "carol", &foreign, Some("delete pods in namespace default"));
-    for missing in ["allowed to get secrets/login", "allowed to delete pods"] {
-        expect(cluster, "carol", &logs_in, Some(missing));
-    }
+
     check_each_need(&sandbox);
     check_review_rounds(&sandbox);
     expect(cluster, "carol", &logs_in, Some("get secrets/login"));
+}
+
+pub(crate) fn author_is_checked_whatever_the_policies_say(cluster: &TestCluster) {
+    cluster.with_temporary_cluster(|cluster| {
+        let runs = RunFixture::start(cluster, 1, None);
+        let sandbox = Sandbox::new(cluster);
+        cluster.create_stateful_set("shop", "ledger", 3);
+        let pods = cluster.ready_pods("shop", "app=ledger");
+        let foreign = experiment(&json!({"workload": {"namespace": "shop"}}));
+        let writes = json!({"verbs": ["create"], "resources": ["sanctionedexperiments"]});
+        grant(&sandbox, "carol", &writes);
+
+        for spec in [
+            json!({"edition": 2027, "enforcement": "Audit"}),
+            json!({"edition": 2027, "enforcement": "Warn"}),
+            json!({"teams": {"isolate": false, "requireConsent": false}}),
+        ] {
+            let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
+                "metadata": {"name": "baseline"}, "spec": spec});
+            cluster.apply(policy.to_string());
+            soon("the policy is in force", || {
+                let stored = cluster.get(&path_of(&policy));
+                ensure(
+                    stored["status"]["observedGeneration"] == stored["metadata"]["generation"],
+                    stored,
+                )
+            });
+            expect(cluster, "carol", &foreign, Some("delete pods in namespace shop"));
+        }
+
+        // This leaves what an earlier release has stored: an experiment whose author lacks the permission.
+        grant(&sandbox, "carol", &json!({"verbs": ["delete"], "resources": ["pods"]}));
+        create(&sandbox, "carol", &foreign);
+        cluster.kubectl(&["delete", "clusterrolebinding", "carol-delete-pods"]).succeeds();
+        soon("the permission is gone", || {
+            let answer = cluster
+                .kubectl(&["auth", "can-i", "delete", "pods"])
+                .impersonate("carol")
+                .run_once();
+            ensure(answer.code != Some(0), answer.describe())
+        });
+        assert_skipped(&runs, "stored", "its author carol may not delete pods in namespace shop");
+
+        // A GitOps controller may do anything, so the target must consent.
+        let flux = "system:serviceaccount:flux-system:kustomize-controller";
+        cluster.grant_cluster_admin(flux);
+        let change = json!({"spec": {"hypothesis": "it is in Git"}});
+        soon("the controller is the author", || patch(cluster, flux, &foreign, &change));
+        assert_skipped(&runs, "synced", "namespace shop has not consented");
+        assert_eq!(cluster.ready_pods("shop", "app=ledger"), pods);
+
+        let consent = format!("firebreak.dev/trusted-namespaces={OWN}");
+        cluster.kubectl(&["annotate", "namespace", "shop", &consent]).succeeds();
+        runs.guarded.wait_synced();
+        runs.create_run(OWN, "kill", "welcome");
+        runs.assert_outcome("welcome", "Passed", "Recovered");
+    });
+}
+
+fn assert_skipped(runs: &RunFixture<'_>, name: &str, message: &str) {
+    runs.create_run(OWN, "kill", name);
+    let run = runs.assert_outcome(name, "Skipped", "Denied");
+    assert!(text(&run, "/status/message").contains(message), "{run}");
 }
 
 fn check_each_need(sandbox: &Sandbox<'_>) {

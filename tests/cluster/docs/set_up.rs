@@ -31,8 +31,12 @@ pub(crate) fn guides_leave_nothing_open(cluster: &TestCluster) {
         shell(cluster, commands(&page("guides/teams"), "Give the team its role")[0]);
         shell(cluster, "kubectl create rolebinding edit --namespace shop --clusterrole edit --group shop-developers");
         cluster.create_stateful_set("billing", "invoices", 3);
-        // Nothing isolates teams yet.
-        until("the experiment is stored", || write_experiment(cluster, "stored", "shop-developers"));
+        // The team writes an experiment while it still has access to `billing`. The webhook caches that for these groups.
+        shell(cluster, "kubectl create rolebinding lent --namespace billing --clusterrole edit --group shop-developers");
+        shell(cluster, "kubectl annotate namespace billing firebreak.dev/trusted-namespaces=shop");
+        until("the experiment is stored", || write_experiment(cluster, "stored", "shop-developers --as-group earlier"));
+        shell(cluster, "kubectl delete rolebinding lent --namespace billing");
+        shell(cluster, "kubectl annotate namespace billing firebreak.dev/trusted-namespaces-");
         apply_starter_policy(cluster);
         check_later_database(cluster);
         check_other_namespace(&runs);
@@ -170,12 +174,12 @@ fn check_other_namespace(runs: &RunFixture<'_>) {
     let run = runs.assert_outcome("unwilling", "Skipped", "Denied");
     assert!(text(&run, "/status/message").contains("has not consented"), "{run}");
 
-    // Isolation alone also keeps the team out.
+    // The team's own permissions also keep it out.
     let patch = r#"--patch={"spec": {"teams": {"requireConsent": false}}}"#;
     cluster.kubectl(&["patch", "blastradiuspolicy", "baseline", "--type=merge", patch]).succeeds();
     until("the change of the policy is seen", || {
         let denial = write_experiment(cluster, "new", "shop-developers").unwrap_err();
-        ensure(denial.contains("teams are isolated"), denial)
+        ensure(denial.contains("you must be allowed to delete pods"), denial)
     });
     runs.create_run("shop", "stored", "stored");
     let run = runs.assert_outcome("stored", "Skipped", "Denied");

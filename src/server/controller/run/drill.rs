@@ -35,10 +35,14 @@ impl Scheduler {
             Ok((drill, probes)) => (Observation::Seen(drill), probes),
             Err(failure) => (Observation::Blind(failure.to_string()), Vec::new()),
         };
-        let inventory = self.views.view((self.now)()).inventory;
+
+        let view = self.views.view((self.now)());
+        let mut checks = preflight_checks(&loaded, &view.inventory, self.skew.ahead());
+        checks.extend(Box::pin(self.check_author(&loaded, &view)).await);
+
         let observed = Observed {
-            stopped: stop_reason(stops, &loaded.spec, &loaded.run.namespace, &[], &inventory),
-            checks: preflight_checks(&loaded, &inventory, self.skew.ahead()),
+            stopped: stop_reason(stops, &loaded.spec, &loaded.run.namespace, &[], &view.inventory),
+            checks,
             probes,
             ..unobserved()
         };

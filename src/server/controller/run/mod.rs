@@ -41,7 +41,7 @@ mod approval;
 mod emergency_stop;
 mod checks;
 mod permissions;
-mod author;
+pub(crate) mod author;
 mod skew;
 mod policy_recheck;
 

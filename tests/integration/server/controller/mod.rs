@@ -1,6 +1,7 @@
 //! Tests the run controller against an in-memory API server with paused Tokio time. Covers pods
 //! that recover, write conflicts, and leaders that stop mid-run.
 
+mod authors;
 mod reactions;
 mod schedules;
 mod targets;
