@@ -1235,8 +1235,7 @@ spec:
                   isolate:
                     description: |-
                       Isolates the namespaces that `protects.namespaces` selects. An object in another namespace cannot
-                      back up, restore or reserve their databases, and the author of a SanctionedExperiment needs the
-                      RBAC permission for its fault.
+                      back up, restore or reserve their databases.
                     type: boolean
                   requireConsent:
                     description: |-
@@ -15786,8 +15785,8 @@ spec:
     matchLabels:
       app.kubernetes.io/name: firebreak
 ---
-# No selector can match the API server or the kubelet, so these rules filter by port only.
-# Ingress: the webhook and ops ports. Egress: DNS and the API server.
+# Ingress: the webhook port, and the ops port for the namespaces that may read the metrics.
+# Egress: DNS and the API server, by port, because no selector can match the API server.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -15806,11 +15805,21 @@ spec:
     - Ingress
     - Egress
   ingress:
+    # No rule can tell pods from the API server on every network, so the server refuses them itself.
     - ports:
         - port: webhook
           protocol: TCP
+    # A NetworkPolicy never blocks the pod's own node, and so not the kubelet's probes.
+    - ports:
         - port: ops
           protocol: TCP
+      from:
+        - namespaceSelector:
+            matchLabels:
+              firebreak.dev/metrics: enabled
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: kube-system
   egress:
     - ports:
         - port: 53

@@ -1,5 +1,5 @@
-# No selector can match the API server or the kubelet, so these rules filter by port only.
-# Ingress: the webhook and ops ports. Egress: DNS and the API server.
+# Ingress: the webhook port, and the ops port for the namespaces that may read the metrics.
+# Egress: DNS and the API server, by port, because no selector can match the API server.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -18,11 +18,21 @@ spec:
     - Ingress
     - Egress
   ingress:
+    # No rule can tell pods from the API server on every network, so the server refuses them itself.
     - ports:
         - port: webhook
           protocol: TCP
+    # A NetworkPolicy never blocks the pod's own node, and so not the kubelet's probes.
+    - ports:
         - port: ops
           protocol: TCP
+      from:
+        - namespaceSelector:
+            matchLabels:
+              firebreak.dev/metrics: enabled
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: kube-system
   egress:
     - ports:
         - port: 53

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::view::View;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::deletion::{DeletionRecord, RecordedBackup};
+use crate::base::object::ObjectRef;
 use crate::base::request::{Operation, Request};
 use crate::guard::deletion::confirmation::Confirmation;
 use crate::guard::deletion::{self, DataLoss, Effect};
@@ -57,6 +58,30 @@ pub(crate) fn records(
     };
     let losses = deletion::losses(request, inventory);
     losses.iter().filter(|loss| loss.is_serious()).map(record).collect()
+}
+
+/// Returns the workloads and pods of the databases that a request deletes. The references have no version.
+pub(crate) fn dependents(request: &Request, inventory: &Inventory) -> Vec<ObjectRef> {
+    let mut dependents = Vec::new();
+    for loss in deletion::losses(request, inventory) {
+        let reference = |group: &str, kind: &str, name: &str| ObjectRef {
+            group: group.to_owned(),
+            version: String::new(),
+            kind: kind.to_owned(),
+            namespace: loss.group.namespace.to_string(),
+            name: name.to_owned(),
+        };
+
+        let owners = loss.data.owners.iter();
+        dependents
+            .extend(owners.map(|owner| reference(&owner.api_group, &owner.kind, &owner.name)));
+
+        // A pod that was already going says nothing about this request.
+        let pods = loss.group.members.iter().map(|member| inventory.pod(*member));
+        dependents
+            .extend(pods.filter(|pod| !pod.terminating).map(|pod| reference("", "Pod", &pod.name)));
+    }
+    dependents
 }
 
 pub(super) fn backup(

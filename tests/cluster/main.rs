@@ -97,6 +97,8 @@ const TESTS: &[Test] = tests! {
         validating_admission_policies_deny_what_they_can_express;
     cli::console: every_page_and_action_works_in_a_browser;
     server::history: denials_runs_and_notifications_survive_a_change_of_leader;
+    server::outcomes: deletion_is_recorded_only_once_it_has_happened;
+    server::ports: ordinary_pod_reaches_neither_port;
     guard::maintenance: concurrent_removals_never_add_up_to_a_breach,
         reservations_do_not_hold_up_ordinary_work;
     guard::own_removal: removal_of_a_guard_warns_notifies_and_fails_the_doctor;
@@ -116,7 +118,8 @@ const TESTS: &[Test] = tests! {
         team_sees_only_its_namespaces;
     docs::set_up: guides_leave_nothing_open;
     admit::identities: approvals_and_exemptions_name_real_users,
-        author_needs_what_the_experiment_uses;
+        author_needs_what_the_experiment_uses,
+        author_is_checked_whatever_the_policies_say;
     guard::bypasses: every_bypass_attempt_is_blocked;
     guard::kill_loop: unreachable_guard_does_not_block_the_controller,
         hanging_guard_does_not_block_the_controller,

@@ -246,6 +246,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -434,6 +435,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -1391,6 +1393,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -1579,6 +1582,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -1943,6 +1947,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -2131,6 +2136,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -2526,6 +2532,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -2725,6 +2732,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -3108,6 +3116,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -3307,6 +3316,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -3706,6 +3716,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -3905,6 +3916,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -4422,6 +4434,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -4634,6 +4647,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups

@@ -16,11 +16,21 @@ spec:
     - Ingress
     - Egress
   ingress:
+    # No rule can tell pods from the API server on every network, so the server refuses them itself.
     - ports:
         - port: webhook
           protocol: TCP
+    # A NetworkPolicy never blocks the pod's own node, and so not the kubelet's probes.
+    - ports:
         - port: ops
           protocol: TCP
+      from:
+        - namespaceSelector:
+            matchLabels:
+              firebreak.dev/metrics: enabled
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: kube-system
   egress:
     - ports:
         - port: 53

@@ -35,6 +35,8 @@ pub struct Config {
     pub client_ca_file: Option<PathBuf>,
     /// Names accepted in client certificates. Empty accepts any name.
     pub(crate) client_names: Vec<String>,
+    /// Namespaces other than `kube-system` whose pods may connect to both ports. `*` is every namespace.
+    pub(crate) client_namespaces: Vec<String>,
     /// Maximum staleness of the watch cache.
     pub staleness: Duration,
     /// Interval between audits of existing objects. Zero disables audits.
@@ -170,6 +172,7 @@ impl Config {
             certificates: certificates(&mut raw),
             client_ca_file: raw.path("clientCaFile"),
             client_names: raw.strings("clientNames"),
+            client_namespaces: raw.strings("clientNamespaces"),
             staleness: raw.duration("staleness"),
             audit: raw.duration("audit"),
             drain: DrainConfig {

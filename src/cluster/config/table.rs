@@ -171,13 +171,19 @@ pub const SETTINGS: &[Setting] = &[
         "clientCaFile",
         SettingType::Path,
         "",
-        "Path of a PEM CA bundle. If set, clients must present a certificate signed by one of these CAs. If unset, clients are not authenticated.",
+        "Path of a PEM CA bundle. If set, clients must present a certificate signed by one of these CAs. If unset, the webhooks refuse ordinary pods by their addresses.",
     ),
     setting(
         "clientNames",
         SettingType::Texts,
         "",
         "Accepted client names: the client certificate must have one as its common name or as a DNS name. Requires a client CA. If unset, any name is accepted.",
+    ),
+    setting(
+        "clientNamespaces",
+        SettingType::Texts,
+        "",
+        "Namespaces besides kube-system whose pods may connect to both ports, for an API server or its proxy that runs as a pod. `*` admits every pod.",
     ),
     setting(
         "staleness",

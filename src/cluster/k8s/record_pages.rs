@@ -1,7 +1,7 @@
 //! Writes the records of deletions and interventions to HistoryPages, such as `deletions-DATE`. A day whose
 //! page is full continues on `deletions-DATE-2`, because no record may be dropped.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::json;
@@ -15,6 +15,9 @@ use crate::run::history::{DELETIONS, HISTORY_PAGE, INTERVENTIONS, date_of, page_
 
 /// Size of the records at which a page is full. The API server stores objects of up to 1.5 MiB.
 const MAX_PAGE_BYTES: usize = 700_000;
+
+/// Time within which two admitted requests can have waited for the same event.
+const MAX_OVERLAP: SignedDuration = SignedDuration::from_mins(2);
 
 /// An entry of the history.
 pub(crate) trait Record:
@@ -40,9 +43,21 @@ impl Record for DeletionRecord {
     }
 
     fn repeats(&self, known: &Self) -> bool {
-        known.name == self.name
-            && *known == Self { time: known.time, backup: known.backup.clone(), ..self.clone() }
-            && known.backup.as_ref().map(|own| own.time) == self.backup.as_ref().map(|own| own.time)
+        if known.name != self.name {
+            return false;
+        }
+
+        // Of two such requests, the later one had the effect, or it would have had nothing left to do.
+        let is_overtaken = (&known.request, &known.effect) == (&self.request, &self.effect)
+            && (&known.namespace, &known.uid) == (&self.namespace, &self.uid)
+            && (SignedDuration::ZERO..MAX_OVERLAP)
+                .contains(&known.time.0.duration_since(self.time.0));
+
+        let is_repetition = *known
+            == Self { time: known.time, backup: known.backup.clone(), ..self.clone() }
+            && known.backup.as_ref().map(|own| own.time)
+                == self.backup.as_ref().map(|own| own.time);
+        is_overtaken || is_repetition
     }
 }
 
@@ -82,6 +97,15 @@ pub(crate) fn selector_after<R: Record>(time: Timestamp) -> String {
     format!("{}>{}", day_label::<R>(), day(time))
 }
 
+/// Whether the first page of its day is known to have a record of the same event.
+pub(crate) async fn is_stored<R: Record>(client: &DynamicClient, record: &R) -> bool {
+    let reference = firebreak_ref(HISTORY_PAGE, "", &page_name(R::PREFIX, record.time()));
+    let Ok(Some(page)) = client.get(&reference).await else {
+        return false;
+    };
+    records_of::<R>(page.value()).unwrap_or_default().iter().any(|known| record.repeats(known))
+}
+
 /// Stores the records of one request, and removes from `records` those that are stored. After an
 /// error, the caller can retry with the rest.
 pub(crate) async fn append<R: Record>(
@@ -102,7 +126,7 @@ pub(crate) async fn append<R: Record>(
         );
         let invalid = |error: &dyn ToString| ApiError::Unavailable(error.to_string());
         let mut all = records_of::<R>(&page).map_err(|error| invalid(&error))?;
-        // A controller repeats a request that another webhook denies, and a response can be lost.
+        // Several requests can have waited for one event, and a response can be lost.
         records.retain(|record| !all.iter().any(|known| record.repeats(known)));
         let mut size = json!(all).to_string().len();
         let fitting = records.iter().take_while(|record| {

@@ -32,6 +32,7 @@ kinds! {
     OBJECT_STORE = ("barmancloud.cnpg.io", "ObjectStore", "objectstores"), Records, "shows when a database was backed up";
     CNPG_BACKUP = ("postgresql.cnpg.io", "Backup", "backups"), Records, "shows when a database was backed up";
     CNPG = ("postgresql.cnpg.io", "Cluster", "clusters"), Unbounded, "defines a database";
+    CNPG_DATABASE = ("postgresql.cnpg.io", "Database", "databases"), Nothing, "shows that a request has dropped a database inside a server";
     FAILOVER_QUORUM = ("postgresql.cnpg.io", "FailoverQuorum", "failoverquorums"), Unbounded, "shows how many standbys a promotion needs";
     POOLER = ("postgresql.cnpg.io", "Pooler", "poolers"), Nothing, "determines the pods that manifests would create";
     CNPG_SCHEDULE = ("postgresql.cnpg.io", "ScheduledBackup", "scheduledbackups"), Records, "schedules database backups";

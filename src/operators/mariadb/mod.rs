@@ -24,6 +24,7 @@ use crate::model::inventory::{Group, GroupId, Inventory, Pod, World, one_of};
 
 kinds! {
     MARIADB_BACKUP = ("k8s.mariadb.com", "Backup", "backups"), Records, "shows when a database was backed up";
+    MARIADB_DATABASE = ("k8s.mariadb.com", "Database", "databases"), Nothing, "shows that a request has dropped a database inside a server";
     MARIADB = ("k8s.mariadb.com", "MariaDB", "mariadbs"), Unbounded, "defines a database";
     MAX_SCALE = ("k8s.mariadb.com", "MaxScale", "maxscales"), Unbounded, "identifies the primary";
     MARIADB_PHYSICAL_BACKUP = ("k8s.mariadb.com", "PhysicalBackup", "physicalbackups"), Records, "shows when a database was backed up";

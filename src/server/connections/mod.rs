@@ -1,29 +1,33 @@
-//! Accepts connections, enforces their limits, and shuts them down gracefully.
+//! Accepts connections, checks their callers, enforces their limits, and shuts them down gracefully.
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod activity;
 mod connection_limit;
+mod callers;
+pub(crate) mod ports;
 
+use std::io;
 use std::net::{SocketAddr, TcpListener};
 use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::Context as _;
 use axum::{Extension, Router};
-use futures::FutureExt as _;
+use futures::{FutureExt as _, TryFutureExt as _, future};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use hyper_util::server::conn::auto::Builder;
 use hyper_util::service::TowerToHyperService;
 use tokio::io::{AsyncRead, AsyncWrite};
 use tokio::net::TcpStream;
-use tokio::sync::watch;
+use tokio::sync::{Notify, watch};
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 use tower::{ServiceExt as _, service_fn};
 
 use crate::cluster::tls::{HttpVersion, ServingCert};
 use activity::Activity;
+use callers::{Caller, CallerCheck};
 use connection_limit::ConnectionCounts;
 
 /// Names in the client certificate.
@@ -98,6 +102,7 @@ pub struct Listener {
     socket: TcpListener,
     tls: Option<Arc<ServingCert>>,
     limits: ConnectionLimits,
+    callers: Option<Arc<CallerCheck>>,
 }
 
 /// State shared by all connections.
@@ -108,6 +113,7 @@ struct ConnectionContext {
     router: Router,
     phase: watch::Receiver<ListenerPhase>,
     counts: ConnectionCounts,
+    callers: Option<Arc<CallerCheck>>,
 }
 
 impl Listener {
@@ -123,7 +129,12 @@ impl Listener {
         let socket =
             TcpListener::bind(address).with_context(|| format!("failed to listen on {address}"))?;
         socket.set_nonblocking(true).context("failed to make the listening socket non-blocking")?;
-        Ok(Self { socket, tls, limits })
+        Ok(Self { socket, tls, limits, callers: None })
+    }
+
+    /// Closes the connections that `callers` refuses.
+    pub(crate) fn with_caller_check(self, callers: Option<Arc<CallerCheck>>) -> Self {
+        Self { callers, ..self }
     }
 
     /// Returns the bound address.
@@ -153,6 +164,7 @@ impl Listener {
             router,
             phase,
             counts: ConnectionCounts::default(),
+            callers: self.callers,
         };
         let mut open = JoinSet::new();
         accept_until_closing(&socket, &context, &mut open).await;
@@ -199,13 +211,19 @@ async fn wait_for_closing(phase: &mut watch::Receiver<ListenerPhase>) {
     let _ = phase.wait_for(|phase| *phase == ListenerPhase::Closing).await;
 }
 
-/// Spawns a task to serve a connection, unless its address has reached the limit.
+/// Spawns a task to serve a connection, unless its caller is refused or has reached the limit.
 fn spawn_connection(
     stream: TcpStream,
     from: SocketAddr,
     context: &ConnectionContext,
     open: &mut JoinSet<()>,
 ) {
+    let local = stream.local_addr().ok().map(|address| address.ip());
+    let caller = context.callers.as_ref().and_then(|check| check.caller(from.ip(), local));
+    if caller.as_ref().is_some_and(Caller::is_refused) {
+        return;
+    }
+
     let Some(permit) = context.counts.try_acquire(from.ip(), context.limits.of_one) else {
         tracing::debug!(%from, "rejected connection: too many connections from this address");
         return;
@@ -213,15 +231,22 @@ fn spawn_connection(
     let context = context.clone();
     open.spawn(async move {
         let _permit = permit;
-        handle_connection(stream, context).await;
+        if let Some(caller) = &caller {
+            caller.wait_until_known().await;
+            if caller.is_refused() {
+                return;
+            }
+        }
+        handle_connection(stream, caller, context).await;
     });
 }
 
-async fn handle_connection(stream: TcpStream, context: ConnectionContext) {
+async fn handle_connection(stream: TcpStream, caller: Option<Caller>, context: ConnectionContext) {
     // A failure only delays responses slightly.
     let _ = stream.set_nodelay(true);
     let Some(cert) = &context.tls else {
-        return serve_http(stream, HttpVersion::Http1, context.router.clone(), &context).await;
+        return serve_http(stream, HttpVersion::Http1, context.router.clone(), caller, &context)
+            .await;
     };
     match timeout(context.limits.handshake, cert.accept(stream)).await {
         Ok(Ok(secured)) => {
@@ -229,7 +254,7 @@ async fn handle_connection(stream: TcpStream, context: ConnectionContext) {
                 [] => context.router.clone(),
                 names => context.router.clone().layer(Extension(ClientNames::new(names))),
             };
-            serve_http(secured.stream, secured.protocol, router, &context).await;
+            serve_http(secured.stream, secured.protocol, router, caller, &context).await;
         }
         Ok(Err(error)) => tracing::debug!(%error, "TLS handshake of connection failed"),
         Err(_) => tracing::debug!("TLS handshake of connection timed out"),
@@ -240,6 +265,7 @@ async fn serve_http<S>(
     stream: S,
     protocol: HttpVersion,
     router: Router,
+    caller: Option<Caller>,
     context: &ConnectionContext,
 ) where
     S: AsyncRead + AsyncWrite + Unpin + Send + 'static,
@@ -247,10 +273,21 @@ async fn serve_http<S>(
     let builder = builder(protocol, &context.limits);
     let activity = Arc::new(Activity::new());
     let counted = Arc::clone(&activity);
+    let refusal = Arc::new(Notify::new());
+    let refuse = Arc::clone(&refusal);
+
     let service = TowerToHyperService::new(service_fn(move |request| {
+        // A connection outlasts the knowledge with which it was accepted.
+        if caller.as_ref().is_some_and(Caller::is_refused) {
+            refuse.notify_one();
+            return future::err(io::Error::from(io::ErrorKind::PermissionDenied)).left_future();
+        }
+
         let in_flight = counted.start_request();
-        router.clone().oneshot(request).inspect(move |_| drop(in_flight))
+        let response = router.clone().oneshot(request).inspect(move |_| drop(in_flight));
+        response.map_err(|never| match never {}).right_future()
     }));
+
     let connection = builder.serve_connection(TokioIo::new(stream), service);
     tokio::pin!(connection);
     let mut phase = context.phase.clone();
@@ -262,6 +299,7 @@ async fn serve_http<S>(
     };
     let ended = tokio::select! {
         ended = &mut connection => ended,
+        () = refusal.notified() => return,
         () = shutdown => {
             connection.as_mut().graceful_shutdown();
             connection.await
@@ -317,6 +355,7 @@ mod tests {
             router: Router::new(),
             phase,
             counts: ConnectionCounts::default(),
+            callers: None,
         }
     }
 
@@ -326,7 +365,7 @@ mod tests {
         let context = test_context(phase);
         let (client_io, server_io) = tokio::io::duplex(1 << 16);
         let served = tokio::spawn(async move {
-            serve_http(server_io, HttpVersion::Http2, Router::new(), &context).await;
+            serve_http(server_io, HttpVersion::Http2, Router::new(), None, &context).await;
         });
         let client = handshake(TokioExecutor::new(), TokioIo::new(client_io));
         let (_sender, connection): (SendRequest<Body>, _) = client.await.unwrap();
@@ -346,9 +385,9 @@ mod tests {
         let context = test_context(phase);
         let router = Router::new().route("/unread", post(unread)).route("/read", post(read));
         let (client_io, server_io) = tokio::io::duplex(1 << 16);
-        tokio::spawn(
-            async move { serve_http(server_io, HttpVersion::Http2, router, &context).await },
-        );
+        tokio::spawn(async move {
+            serve_http(server_io, HttpVersion::Http2, router, None, &context).await
+        });
         let client = handshake(TokioExecutor::new(), TokioIo::new(client_io));
         let (mut sender, connection) = client.await.unwrap();
         tokio::spawn(connection);

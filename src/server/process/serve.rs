@@ -17,9 +17,9 @@ use super::controllers::{
 use super::ops::{self, OpsState, ReadinessCheck, ScrapeHook};
 use super::shutdown::ServerTasks;
 use super::{webhook_metrics, webhook_owner};
-use crate::api::history::intervention::Intervention;
 use crate::cluster::config::{CertificateSource, Config, DrainConfig};
 use crate::cluster::k8s::backup::Injector;
+use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::ledger_store::KubeLedgerStore;
 use crate::cluster::k8s::view::ViewSource;
 use crate::cluster::k8s::watch::{Watch, WatchSettings};
@@ -28,6 +28,7 @@ use crate::cluster::telemetry::metrics::{Family, Metrics, metrics};
 use crate::cluster::telemetry::traces;
 use crate::cluster::tls::rotation::RotationConfig;
 use crate::cluster::tls::{ServingCert, files, secret};
+use crate::server::connections::ports::Ports;
 use crate::server::connections::{ConnectionLimits, Listener, ListenerPhase};
 use crate::server::controller::leader::{LeaderElector, LeaderTask};
 use crate::server::controller::{backup_metrics, policy_status};
@@ -37,10 +38,11 @@ use crate::server::webhook::denial_history::DenialHistory;
 use crate::server::webhook::denials::Denials;
 use crate::server::webhook::exemption_usage::ExemptionUsage;
 use crate::server::webhook::handlers::ValidatingWebhook;
-use crate::server::webhook::lookups::{ClusterLookups, with_lookups};
+use crate::server::webhook::lookups::{ClusterLookups, RemovedGuard, with_lookups};
 use crate::server::webhook::middleware::Middleware;
 use crate::server::webhook::mutation::MutatingWebhook;
 use crate::server::webhook::mutation::mutate_router;
+use crate::server::webhook::outcome::OutcomeWatch;
 use crate::server::webhook::recognition::ControllerRecognizer;
 use crate::server::webhook::records::RecordWriter;
 use crate::server::webhook::reservations::Ledgers;
@@ -52,6 +54,8 @@ use crate::server::webhook::{handlers, middleware};
 pub(crate) struct ServerDeps {
     /// Source of the cached cluster state and policies.
     pub(crate) outlook: Arc<dyn ViewSource>,
+    /// The watches behind `outlook`.
+    pub(crate) watch: Arc<Watch>,
     /// Readiness check of the watch cache.
     pub(crate) unready: ReadinessCheck,
     /// Ledger store, shared by the webhook and the leader.
@@ -96,7 +100,8 @@ impl ServerDeps {
         };
         let store = Arc::new(KubeLedgerStore::new(client.clone(), &config.namespace));
         Ok(Self {
-            outlook: watch,
+            outlook: Arc::clone(&watch) as _,
+            watch,
             unready: Box::new(move || for_readiness.not_ready_reason()),
             store: Arc::clone(&store) as _,
             client,
@@ -123,12 +128,13 @@ pub(crate) async fn connect(config: &Config) -> anyhow::Result<Client> {
 pub(crate) struct Server {
     webhook: Listener,
     ops: Listener,
+    ports: Arc<Ports>,
     serving_cert: Arc<ServingCert>,
     client_names: Vec<String>,
     drain: DrainConfig,
     injector: Arc<Injector>,
     exemption_usage: ExemptionUsage,
-    removed_guards: tokio::sync::mpsc::Sender<Intervention>,
+    removed_guards: mpsc::Sender<RemovedGuard>,
     recorder: Option<Recorder>,
     denials: Denials,
     fence: Fence,
@@ -149,8 +155,10 @@ impl Server {
         let collector = config.traces.as_deref();
         deps.tasks.extend(collector.map(traces::start));
         let serving_cert = Arc::new(ServingCert::new(config.client_ca_file.is_some()));
-        let limits = ConnectionLimits::default();
-        let tls = Some(Arc::clone(&serving_cert));
+        let ports = Arc::new(Ports::new(config, &deps.watch.addresses()));
+        let [webhook, ops] = bind_listeners(config, &serving_cert, &ports)?;
+        let scraped = Arc::clone(&ports);
+        deps.measured.push(Box::new(move |_| scraped.record_scrape()));
         let injector = Injector::new(deps.client.clone(), &config.accounts);
         let injector = Arc::new(injector);
         let history = (!config.history.denials.is_zero())
@@ -161,8 +169,9 @@ impl Server {
         deps.tasks.push(Box::pin(async move { watch_task.run_monitor().await }));
         let announcements = Arc::default();
         let mut server = Self {
-            webhook: Listener::bind(&config.listen.to_string(), tls, limits).context("listen")?,
-            ops: Listener::bind(&config.ops.to_string(), None, limits).context("ops")?,
+            webhook,
+            ops,
+            ports,
             serving_cert,
             client_names: config.client_names.clone(),
             drain: config.drain,
@@ -272,15 +281,8 @@ impl Server {
     fn start(self) -> (ServerTasks, JoinSet<()>) {
         let (phase, phases) = watch::channel(ListenerPhase::Serving);
         let (ops_phase, ops_phases) = watch::channel(ListenerPhase::Serving);
-        let ServerDeps {
-            outlook: views,
-            unready: cache_check,
-            store,
-            now,
-            mut tasks,
-            measured: hooks,
-            client,
-        } = self.deps;
+        let ServerDeps { outlook: views, watch, unready, store, now, mut tasks, measured, client } =
+            self.deps;
         let data = DataGuard::start(client.clone(), &mut tasks);
         let interventions = RecordWriter::start(client.clone(), &mut tasks);
         let mutating =
@@ -290,7 +292,9 @@ impl Server {
         let lookups = ClusterLookups {
             stops: StopCheck::new(client.clone()),
             data,
+            outcomes: OutcomeWatch { watch, client: DynamicClient::new(client.clone()) },
             interventions,
+            ports: self.ports,
             removed_guards: self.removed_guards,
             client: client.clone(),
             account: self.fence.account().to_owned(),
@@ -309,8 +313,8 @@ impl Server {
         let routes = handlers::validate_router(validating).merge(mutate_router(mutating));
         let routes = middleware::with_middleware(middleware_state, with_lookups(routes, lookups));
         let ops_routes = ops::router(Arc::new(OpsState {
-            measured: scrape_hooks(hooks, Arc::clone(&self.serving_cert)),
-            missing: readiness_checks(self.serving_cert, cache_check, now),
+            measured: scrape_hooks(measured, Arc::clone(&self.serving_cert)),
+            missing: readiness_checks(self.serving_cert, unready, now),
             phase: phases.clone(),
         }));
         let drain = self.drain;
@@ -325,6 +329,23 @@ impl Server {
         };
         (server_tasks, background)
     }
+}
+
+/// Binds the webhook port and the ops port.
+fn bind_listeners(
+    config: &Config,
+    serving_cert: &Arc<ServingCert>,
+    ports: &Ports,
+) -> anyhow::Result<[Listener; 2]> {
+    let limits = ConnectionLimits::default();
+    let tls = Some(Arc::clone(serving_cert));
+    let webhook = Listener::bind(&config.listen.to_string(), tls, limits).context("listen")?;
+    let ops = Listener::bind(&config.ops.to_string(), None, limits).context("ops")?;
+
+    Ok([
+        webhook.with_caller_check(ports.webhook.clone()),
+        ops.with_caller_check(Some(Arc::clone(&ports.ops))),
+    ])
 }
 
 /// Drain timeout of the ops listener.

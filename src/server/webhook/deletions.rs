@@ -1,5 +1,5 @@
 //! The part of the guard on deletions that talks to the API server: it reads claims again before one is
-//! deleted, and stores the records of admitted requests.
+//! deleted, and stores the records of the requests that take effect.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -10,6 +10,7 @@ use kube::api::{ListParams, ObjectMeta};
 use kube::{Api, Client};
 
 use super::deadline::within;
+use super::outcome::OutcomeWatch;
 use super::records::RecordWriter;
 use crate::admit::deletion_record;
 use crate::admit::view::View;
@@ -32,10 +33,23 @@ impl DataGuard {
         Self { records: RecordWriter::start(client.clone(), tasks), client }
     }
 
-    /// Records a request if it is admitted.
-    pub(super) fn record(&self, request: &Request, verdict: &Verdict, view: &View, now: Timestamp) {
-        if verdict.decision != Decision::Deny && !request.dry_run {
-            self.records.write(deletion_record::records(request, verdict, view, now));
+    /// Records a request if it is admitted, and a watch then sees its effect.
+    pub(super) fn record(
+        &self,
+        request: &Request,
+        verdict: &Verdict,
+        view: &View,
+        outcomes: &OutcomeWatch,
+        now: Timestamp,
+    ) {
+        if verdict.decision == Decision::Deny || request.dry_run {
+            return;
+        }
+
+        let records = deletion_record::records(request, verdict, view, now);
+        if !records.is_empty() {
+            let dependents = || deletion_record::dependents(request, &view.inventory);
+            self.records.write_after(outcomes.expect(request, dependents), records);
         }
     }
 

@@ -94,21 +94,32 @@ impl ValidatingWebhook {
             denials.report(request, &verdict, inputs.now);
         }
         if let Some(lookups) = lookups.filter(|_| verdict.decision != Decision::Deny) {
-            let mut records = Vec::from_iter(Intervention::of(request, inputs.now));
-            if !verdict.exemptions().is_empty() {
-                let policies = self.outlook.view(inputs.now).policies;
-                records.extend(Intervention::of_uses(request, &verdict, &policies, inputs.now));
-            }
-            if !request.dry_run && may_remove_guard(request) {
-                let removal = guard_removal(&self.outlook.view(inputs.now), request);
-                if let Some(record) = removal.map(|removal| removal.record(request, inputs.now)) {
-                    lookups.announce(record.clone());
-                    records.push(record);
-                }
-            }
-            lookups.interventions.write(records);
+            self.record_interventions(request, &verdict, lookups, inputs.now);
         }
         (verdict, inputs)
+    }
+
+    /// Records an admitted request that creates or uses an override, stops chaos, or removes a guard.
+    fn record_interventions(
+        &self,
+        request: &Request,
+        verdict: &Verdict,
+        lookups: &ClusterLookups,
+        now: jiff::Timestamp,
+    ) {
+        lookups.interventions.write(Vec::from_iter(Intervention::of(request, now)));
+
+        if !verdict.exemptions().is_empty() {
+            let policies = self.outlook.view(now).policies;
+            lookups.record_uses(request, Intervention::of_uses(request, verdict, &policies, now));
+        }
+
+        if !request.dry_run
+            && may_remove_guard(request)
+            && let Some(removal) = guard_removal(&self.outlook.view(now), request)
+        {
+            lookups.record_removal(request, removal.record(request, now));
+        }
     }
 
     /// Returns the verdict on a request that reserves nothing and cannot be replayed, with the reason
@@ -118,9 +129,9 @@ impl ValidatingWebhook {
         request: &Request,
         lookups: Option<&ClusterLookups>,
     ) -> Option<(Verdict, &'static str)> {
-        if let Some(verdict) =
-            crate::admit::ping::verdict(request, || self.outlook.view((self.now)()).inventory)
-        {
+        let inventory = || self.outlook.view((self.now)()).inventory;
+        let ports = || lookups.map(|lookups| lookups.ports.report());
+        if let Some(verdict) = crate::admit::ping::verdict(request, inventory, ports) {
             return Some((verdict, "the request only checked that the webhook responds"));
         }
         if let Some(object) = own_object(request) {
@@ -222,7 +233,8 @@ impl ValidatingWebhook {
         }
         let (verdict, others) = self.reserve(&view, request, verdict, now, deadline).await;
         if let Some(lookups) = lookups {
-            lookups.data.record(request, &verdict, &view.with_reservations(&others), now);
+            let view = view.with_reservations(&others);
+            lookups.data.record(request, &verdict, &view, &lookups.outcomes, now);
         }
         verdict
     }

@@ -8,6 +8,7 @@ mod removals;
 pub(crate) mod run;
 pub mod exemption_usage;
 pub(crate) mod denial_history;
+pub(crate) mod outcome;
 pub(crate) mod deletions;
 mod departed;
 mod harms;

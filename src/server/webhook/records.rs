@@ -6,6 +6,7 @@ use kube::Client;
 use tokio::sync::mpsc;
 use tokio::time::sleep;
 
+use super::outcome::PendingOutcome;
 use crate::base::backoff::exponential_delay;
 use crate::cluster::k8s::Task;
 use crate::cluster::k8s::dynamic::DynamicClient;
@@ -16,6 +17,7 @@ const QUEUE_CAPACITY: usize = 1_024;
 const FIRST_RETRY: Duration = Duration::from_millis(100);
 const MAX_RETRY: Duration = Duration::from_secs(10);
 
+#[derive(Clone)]
 pub(crate) struct RecordWriter<R>(mpsc::Sender<Vec<R>>);
 
 impl<R: Record> RecordWriter<R> {
@@ -24,6 +26,16 @@ impl<R: Record> RecordWriter<R> {
         let (sender, receiver) = mpsc::channel(QUEUE_CAPACITY);
         tasks.push(Box::pin(write_loop(DynamicClient::new(client), receiver)));
         Self(sender)
+    }
+
+    /// Writes the records of a request once its effect has been seen.
+    pub(super) fn write_after(&self, outcome: PendingOutcome, records: Vec<R>) {
+        let writer = self.clone();
+        tokio::spawn(async move {
+            if outcome.has_happened().await {
+                writer.write(records);
+            }
+        });
     }
 
     pub(super) fn write(&self, records: Vec<R>) {

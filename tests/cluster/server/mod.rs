@@ -2,3 +2,5 @@
 
 pub(crate) mod audits;
 pub(crate) mod history;
+pub(crate) mod outcomes;
+pub(crate) mod ports;

@@ -1,5 +1,6 @@
 //! Fixtures and fake controllers that the cluster tests share.
 
+pub(crate) mod caller;
 pub(crate) mod charts;
 pub(crate) mod concurrent;
 pub(crate) mod foreign_chaos;

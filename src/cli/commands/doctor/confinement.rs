@@ -62,26 +62,9 @@ pub(super) fn check(observed: &Observation) -> Finding {
     }
 }
 
-/// This is a note, because managed API servers send no client certificate, and a firewall may do the job.
-pub(super) fn check_callers(observed: &Observation) -> Option<Finding> {
-    observed.accepts_any_caller.then(|| {
-        Check::Confinement
-            .finding(Status::Note, "any pod that reaches the webhook's port is taken for the API server")
-            .fix("require a client certificate, or restrict the port; see docs/reference/security.md#access-to-the-webhook-port")
-    })
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn open_webhook_port_is_reported() {
-        let mut observed = Observation::with([]);
-        assert_eq!(check_callers(&observed), None);
-        observed.accepts_any_caller = true;
-        observed.assert_finds(Check::Confinement, Status::Note, "any pod");
-    }
 
     #[test]
     fn confinement_is_ok_only_after_a_denied_dry_run() {

@@ -21,6 +21,7 @@ mod controllers;
 mod permissions;
 mod stops;
 mod confinement;
+mod ports;
 mod rollback;
 
 use std::io::Write;
@@ -94,7 +95,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
         findings.extend(permissions::check(observed, &inventory));
         findings.extend(memory::check(observed));
         findings.push(confinement::check(observed));
-        findings.extend(confinement::check_callers(observed));
+        findings.extend(ports::check(observed));
         findings.push(webhook::check_deletions(observed));
         let policies = crate::cluster::k8s::watch::policies(&observed.cluster);
         findings.extend(maintenance::check_policies(observed, &policies));

@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use super::access::Access;
 use super::rollback::StoredObjects;
+use crate::admit::ping::PortReport;
 use crate::api::history::intervention::Intervention;
 use crate::api::policy::GROUP;
 use crate::base::object::{Object, ObjectRef};
@@ -37,8 +38,8 @@ pub(super) struct Observation {
     pub(super) eviction_dry_run: DryRun,
     /// Controllers that firebreak's ConfigMap tells it to trust.
     pub(super) accounts: Accounts,
-    /// Whether that ConfigMap is known to ask callers of the webhook for no certificate.
-    pub(super) accepts_any_caller: bool,
+    /// What one replica reports about its ports.
+    pub(super) ports: Option<PortReport>,
     /// Messages of the `ControllerNotRecognized` Events.
     pub(super) unrecognized: Result<Vec<String>, String>,
     /// The SanctionedExperiments.
@@ -143,7 +144,7 @@ mod tests {
                 eviction_dry_run: DryRun::Admitted,
                 data_dry_run: DryRun::Denied,
                 accounts: Accounts::default(),
-                accepts_any_caller: false,
+                ports: Some(PortReport { was_scraped: true, ..PortReport::default() }),
                 unrecognized: Ok(Vec::new()),
                 experiments: Ok(Vec::new()),
                 granted: Ok(granted.collect()),

@@ -18,7 +18,7 @@ use tokio::time::timeout;
 
 use super::access::{self, Access};
 use super::observation::{DryRun, Observation, StopDryRuns, Webhook};
-use super::{confinement, lost_guards, rollback, stops};
+use super::{confinement, lost_guards, ports, rollback, stops};
 use crate::admit::ping;
 use crate::admit::ping::DRY_RUN_NAME;
 use crate::api::policy::{BlastRadiusPolicy, GROUP, POLICY, VERSION};
@@ -53,11 +53,12 @@ pub(super) fn observe(
     live.with_client(async |client| {
         let dynamic = DynamicClient::new(client.clone());
         let kind = kind_ref(GROUP, VERSION, "SanctionedExperiment", "");
-        let (webhooks, deletion_webhooks, data_webhooks, experiments) = tokio::join!(
+        let (webhooks, deletion_webhooks, data_webhooks, experiments, ports) = tokio::join!(
             read_webhooks(&client, NAME),
             read_webhooks(&client, PODS_GUARD_NAME),
             read_webhooks(&client, data_guard::NAME),
             Box::pin(dynamic.list(&kind, "", Consistency::Cached)),
+            Box::pin(ports::ask(&dynamic)),
         );
         let of_service = webhooks.iter().flatten().find_map(|it| it.namespace.as_deref());
         let namespace = namespace.or(of_service).unwrap_or(NAMESPACE).to_owned();
@@ -94,7 +95,7 @@ pub(super) fn observe(
             data_dry_run,
             eviction_dry_run,
             accounts: config.as_ref().map(accounts).unwrap_or_default(),
-            accepts_any_caller: config.as_ref().is_some_and(accepts_any_caller),
+            ports,
             unrecognized,
             experiments: experiments.map_err(|error| error.to_string()),
             granted,
@@ -230,10 +231,6 @@ async fn read_config(client: &Client, namespace: &str) -> Option<Value> {
     let api: Api<ConfigMap> = Api::namespaced(client.clone(), namespace);
     let text = send(api.get(NAME)).await.ok()?.data?.remove("config.yaml")?;
     Some(yaml::read(&text, yaml::MAX_DOCUMENT_BYTES).pop()?.ok()?.value)
-}
-
-fn accepts_any_caller(config: &Value) -> bool {
-    config["clientCaFile"].is_null()
 }
 
 fn accounts(config: &Value) -> Accounts {

@@ -33,6 +33,7 @@ pub(super) enum Check {
     Probes,
     Memory,
     Confinement,
+    Ports,
     Deletions,
     Data,
     Overrides,

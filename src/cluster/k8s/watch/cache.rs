@@ -11,10 +11,12 @@ use arc_swap::ArcSwap;
 use tokio::sync::{Notify, mpsc};
 use tokio::time::{Instant, timeout_at};
 
+use super::addresses::AddressBook;
 use super::discover::WantedKinds;
 use super::health::{HealthRegistry, WatchHealth};
 use super::list_watch::{Change, empty_cluster};
 use super::served::ServedKind;
+use super::subscriptions::Subscriptions;
 use crate::admit::view::View;
 use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
@@ -69,6 +71,8 @@ pub(super) struct WriterContext {
     pub(super) backups: Arc<ArcSwap<BackupCache>>,
     /// The published objects that are cached in full.
     pub(super) full_objects: Arc<ArcSwap<Vec<Arc<Object>>>>,
+    pub(super) addresses: Arc<AddressBook>,
+    pub(super) subscriptions: Arc<Subscriptions>,
     /// Announces each new view.
     pub(super) published: tokio::sync::watch::Sender<()>,
     /// Triggers API discovery.
@@ -128,6 +132,8 @@ impl CacheWriter {
     }
 
     fn apply(&mut self, change: Change) {
+        self.context.subscriptions.notify(&change, &self.cluster);
+
         let served = &change.health().served;
         if served.names_only {
             self.on_crd_change(&change);
@@ -195,20 +201,29 @@ impl CacheWriter {
 
     fn update_cluster(&mut self, change: Change) {
         let cluster = &mut self.cluster;
-        match change {
-            Change::Put(_, object) => cluster.put(object),
-            Change::Removed(_, reference) => cluster.remove(&reference),
+        let addresses = &self.context.addresses;
+        let health = match change {
+            Change::Put(_, object) => {
+                return addresses
+                    .follow(cluster, object.reference(), |cluster| cluster.put_borrowed(&object));
+            }
+            Change::Removed(_, reference) => {
+                return addresses.follow(cluster, &reference, |cluster| cluster.remove(&reference));
+            }
             Change::Listed(health, list) => {
                 cluster.replace_kind(&health.served.group, &health.served.kind, list);
                 health.mark_synced();
+                health
             }
             Change::Unlistable(health, reason) => {
                 cluster.set_list_error(&health.served.group, &health.served.kind, reason);
                 health.mark_synced();
+                health
             }
             Change::Appeared(health) => {
                 let reason = Some(not_listed_yet(&health));
                 cluster.set_list_error(&health.served.group, &health.served.kind, reason);
+                health
             }
             Change::Gone(health) => {
                 cluster.replace_kind(
@@ -216,7 +231,13 @@ impl CacheWriter {
                     &health.served.kind,
                     ClusterCache::default(),
                 );
+                health
             }
+        };
+
+        addresses.reload(cluster, &health.served.group, &health.served.kind);
+        if health.served.group.is_empty() && health.served.kind == "Pod" {
+            addresses.set_pod_watch(health);
         }
     }
 

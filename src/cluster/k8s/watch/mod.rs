@@ -15,11 +15,14 @@ mod list_once;
 mod health;
 mod timing;
 mod list_watch;
+mod addresses;
+mod subscriptions;
 mod cache;
 mod kinds;
 mod mirror;
 mod namespaced;
 
+pub(crate) use addresses::{AddressBook, Addresses, METRICS_LABEL};
 pub use cache::policies;
 pub use health::{WatchState, WatchStatus};
 pub(crate) use list_once::ListedKind;
@@ -27,6 +30,7 @@ pub use list_once::read;
 pub(crate) use mirror::{Mirror, Objects};
 pub(crate) use namespaced::{TEAM_RESOURCES, namespaced_client};
 pub use served::ServedKind;
+pub(crate) use subscriptions::ObjectEvent;
 
 use crate::cluster::k8s::changes::Changes;
 use std::sync::Arc;
@@ -41,7 +45,7 @@ use tokio::sync::{Notify, Semaphore, mpsc, watch};
 use super::backup_cache::BackupCache;
 use super::view::ViewSource;
 use crate::admit::view::View;
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::chaos::Accounts;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
@@ -49,6 +53,7 @@ use cache::{CacheWriter, WriterContext};
 use health::HealthRegistry;
 use kinds::WatchManager;
 use list_watch::WatchContext;
+use subscriptions::Subscriptions;
 
 /// Default maximum age of the cache.
 pub(crate) const DEFAULT_STALENESS: Duration = Duration::from_mins(2);
@@ -70,6 +75,8 @@ pub struct Watch {
     view: Arc<ArcSwap<View>>,
     backups: Arc<ArcSwap<BackupCache>>,
     full_objects: Arc<ArcSwap<Vec<Arc<Object>>>>,
+    addresses: Arc<AddressBook>,
+    subscriptions: Arc<Subscriptions>,
     /// Announces each new view.
     published: watch::Sender<()>,
     settings: WatchSettings,
@@ -119,6 +126,8 @@ impl Watch {
             view: Arc::new(ArcSwap::from_pointee(unavailable(NOT_LISTED_YET, &settings))),
             backups: Arc::new(ArcSwap::from_pointee(BackupCache::unknown(NOT_LISTED_YET))),
             full_objects: Arc::default(),
+            addresses: Arc::new(AddressBook::new(settings.staleness)),
+            subscriptions: Arc::default(),
             published: watch::Sender::new(()),
             settings,
         });
@@ -146,6 +155,8 @@ impl Watch {
             view: Arc::clone(&self.view),
             backups: Arc::clone(&self.backups),
             full_objects: Arc::clone(&self.full_objects),
+            addresses: Arc::clone(&self.addresses),
+            subscriptions: Arc::clone(&self.subscriptions),
             published: self.published.clone(),
             rediscover,
             accounts: self.settings.accounts.clone(),
@@ -193,6 +204,26 @@ impl Watch {
     #[must_use]
     pub(crate) fn staleness(&self) -> Option<Duration> {
         self.registry.oldest(|_| ()).map(|(age, ())| age)
+    }
+
+    pub(crate) fn addresses(&self) -> Arc<AddressBook> {
+        Arc::clone(&self.addresses)
+    }
+
+    /// Whether a watch reports the changes of this object's kind.
+    pub(crate) fn covers(&self, object: &ObjectRef) -> bool {
+        self.registry.all().iter().any(|health| {
+            let served = &health.served;
+            served.kind == object.kind && served.group == object.group && !health.is_unlistable()
+        })
+    }
+
+    /// Returns what the watches see of these objects from now on.
+    pub(crate) fn subscribe(
+        &self,
+        objects: Vec<ObjectRef>,
+    ) -> mpsc::UnboundedReceiver<ObjectEvent> {
+        self.subscriptions.add(objects)
     }
 
     /// Returns the status of each watch.

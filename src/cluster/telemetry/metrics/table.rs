@@ -85,6 +85,8 @@ families! {
         "Number of malformed requests whose body could not be parsed as an AdmissionReview. The validating webhook denies them, and the mutating webhook leaves the object unchanged. Policy denials are not counted here.";
     Unanswered => "firebreak_admission_unanswered_total", MetricKind::Counter, ["reason"],
         "Number of admission requests that got an HTTP error instead of a verdict, by reason: Busy (too many requests in flight), Late (timed out), Failed (the handler panicked) or Name (the client certificate has no accepted name). The API server admits such a request unchecked if the webhook's failurePolicy is Ignore.";
+    RefusedConnections => "firebreak_refused_connections_total", MetricKind::Counter, ["port"],
+        "Number of connections that were closed without a response because they came from an ordinary pod, by port: webhook or ops. The log names the pod.";
     Turns => "firebreak_reservation_wait_seconds", MetricKind::Histogram(WAIT_BUCKETS), [],
         "Time that an admission request waited to write its ledgers, queued behind other requests on this replica.";
     Conflicts => "firebreak_reservation_conflicts_total", MetricKind::Counter, [],

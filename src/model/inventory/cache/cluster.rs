@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::build;
-use super::store::{Store, strip_unused};
+use super::store::{ByNamespace, Store, strip_unused};
 use super::trimmed_objects::TrimmedObjects;
 use super::unlistable::UnlistableKinds;
 use super::world::World;
@@ -141,6 +141,27 @@ impl ClusterCache {
                 .get(object.name.as_str())
         };
         find().is_some()
+    }
+
+    /// Whether a pod, a namespace, a claim, a volume, a workload or an object that is cached in full is in the cache.
+    pub(crate) fn contains(&self, object: &ObjectRef) -> bool {
+        fn has<T>(entries: &ByNamespace<T>, object: &ObjectRef) -> bool {
+            let names = entries.get(object.namespace.as_str());
+            names.is_some_and(|names| names.contains_key(object.name.as_str()))
+        }
+
+        let store = &self.store;
+        match (object.group.as_str(), object.kind.as_str()) {
+            ("", "Pod") => has(&store.pods, object),
+            ("", "Namespace") => store.namespaces.contains_key(object.name.as_str()),
+            ("", "PersistentVolumeClaim") => has(&store.claims, object),
+            ("", "PersistentVolume") => store.scheduling.volumes.contains_key(object.name.as_str()),
+            (group, kind) => {
+                let workloads = store.workloads.get(group).and_then(|kinds| kinds.get(kind));
+                workloads.is_some_and(|workloads| has(workloads, object))
+                    || self.has_full_object(object)
+            }
+        }
     }
 
     /// Returns the Namespaces by name.

@@ -15,6 +15,7 @@ use crate::model::inventory::manifests::declared_members::RoleLabels;
 use crate::model::inventory::manifests::volume_requests::VolumeRequests;
 use crate::model::inventory::objects::budget::PdbSpec;
 use crate::model::inventory::objects::claims::StoredClaim;
+use crate::model::inventory::objects::node::NodeNetwork;
 use crate::model::inventory::objects::pod::{PodFacts, is_dropped_annotation};
 use crate::model::inventory::objects::scheduling::{NodeOffer, StoredScheduling};
 use crate::model::inventory::objects::service::ServiceFacts;
@@ -39,6 +40,7 @@ pub(crate) struct Store {
     pub(in crate::model::inventory) budgets: ByNamespace<PdbSpec>,
     pub(in crate::model::inventory) claims: ByNamespace<StoredClaim>,
     pub(crate) nodes: BTreeMap<SharedStr, Node>,
+    pub(crate) node_networks: BTreeMap<SharedStr, NodeNetwork>,
     pub(in crate::model::inventory) scheduling: StoredScheduling,
     pub(crate) namespaces: BTreeMap<SharedStr, Arc<Namespace>>,
     pub(crate) profiles: BTreeMap<SharedStr, StoredProfile>,
@@ -81,6 +83,7 @@ impl Store {
             self.claims.entry(ns).or_default().insert(name, claim);
         } else if kind == kinds::NODE {
             self.scheduling.nodes.insert(name.clone(), Arc::new(NodeOffer::from_object(object)));
+            self.node_networks.insert(name.clone(), NodeNetwork::from_object(object));
             self.nodes.insert(name, Node::from_object(object, interner));
         } else if kind == kinds::VOLUME {
             self.scheduling.volumes.insert(name, Arc::new(Volume::from_object(object)));
@@ -145,6 +148,7 @@ impl Store {
             remove_entry(&mut self.claims, ns, name);
         } else if kind == kinds::NODE {
             self.nodes.remove(name);
+            self.node_networks.remove(name);
             self.scheduling.nodes.remove(name);
         } else if kind == kinds::VOLUME {
             self.scheduling.volumes.remove(name);
@@ -185,6 +189,7 @@ impl Store {
             self.claims = list.claims;
         } else if (group, kind) == kinds::NODE {
             self.nodes = list.nodes;
+            self.node_networks = list.node_networks;
             self.scheduling.nodes = list.scheduling.nodes;
         } else if (group, kind) == kinds::VOLUME {
             self.scheduling.volumes = list.scheduling.volumes;

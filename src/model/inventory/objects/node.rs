@@ -1,8 +1,11 @@
 //! Node data that verdicts need.
 
+use std::net::IpAddr;
+
 use serde_json::Value;
 
-use super::lenient::{string_map, text};
+use super::lenient::{list, string_map, text};
+use super::service::IpBlock;
 use crate::base::object::Object;
 use crate::model::inventory::PodId;
 use crate::model::inventory::cache::intern::{Interner, Labels, SharedStr};
@@ -60,6 +63,34 @@ impl Node {
     /// Creates a node that is known only from its pods.
     pub(in crate::model::inventory) fn inferred(name: &str) -> Self {
         Self { name: name.into(), ..Self::default() }
+    }
+}
+
+/// The addresses of a node, and the ranges from which its pods get theirs. No verdict depends on them.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct NodeNetwork {
+    addresses: Vec<IpAddr>,
+    pod_ranges: Vec<IpBlock>,
+}
+
+impl NodeNetwork {
+    pub(in crate::model::inventory) fn from_object(object: &Object) -> Self {
+        let addresses = list(object.value(), "/status/addresses").iter();
+        let ranges = list(object.value(), "/spec/podCIDRs").iter();
+        Self {
+            addresses: addresses.filter_map(|entry| text(entry, "/address").parse().ok()).collect(),
+            pod_ranges: ranges.filter_map(|range| IpBlock::read(range.as_str()?)).collect(),
+        }
+    }
+
+    /// Whether the node itself has this address. Its bridge and its tunnel take the first two of a range.
+    pub(crate) fn has_address(&self, address: IpAddr) -> bool {
+        self.addresses.contains(&address)
+            || self.pod_ranges.iter().any(|range| range.starts_with(address))
+    }
+
+    pub(crate) fn is_in_pod_range(&self, address: IpAddr) -> bool {
+        self.pod_ranges.iter().any(|range| range.contains(address))
     }
 }
 

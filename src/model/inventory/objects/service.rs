@@ -250,6 +250,12 @@ impl IpBlock {
         is_pod.then_some(Self { ip: address, prefix: u32::MAX })
     }
 
+    /// Whether an address is one of the first two of the block.
+    pub(crate) fn starts_with(self, ip: IpAddr) -> bool {
+        let length = if self.ip.is_ipv4() { 32 } else { 128 };
+        Self { prefix: length - 1, ..self }.contains(ip)
+    }
+
     pub(crate) fn contains(self, ip: IpAddr) -> bool {
         let same = |differing: u32, length: u32| differing >= self.prefix.min(length);
         match (self.ip, ip) {
