@@ -1,11 +1,12 @@
-# The built-in policies of edition 2027. Documented and tested in baseline.md.
+# The built-in policies. Documented and tested in baseline.md.
 ---
 # No chaos may reach Kubernetes, firebreak, the chaos tools or shared infrastructure.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: baseline-system
-  annotations: {argocd.argoproj.io/sync-wave: "-1"}
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   edition: 2027
   enforcement: Deny
@@ -14,13 +15,14 @@ spec:
   limits:
     protected: true
 ---
-# Guards every workload and database, including future ones: against chaos, during maintenance, and from deletion.
+# Guards every workload and database, including future ones: against chaos, during maintenance, and from harmful updates and deletions.
 # The edition supplies the limits. `firebreak check --show-policies` prints them, and one that you set here wins.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
   name: baseline
-  annotations: {argocd.argoproj.io/sync-wave: "-1"}
+  annotations:
+    argocd.argoproj.io/sync-wave: "-1"
 spec:
   edition: 2027
   enforcement: Deny

@@ -6,7 +6,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   matchConditions:
     - name: chaos-only # manual pod deletions and node drains are left to other policies
       expression: experiment.declared

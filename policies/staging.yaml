@@ -1,21 +1,19 @@
 # Staging policy: failovers are allowed, and percentage limits only warn. Documented and tested in staging.md.
 ---
+# Replaces the built-in policy, which would deny a failover in staging too.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata:
-  name: staging-system
+  name: baseline
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
+    firebreak.dev/relaxed-because: the policy staging guards those environments
 spec:
-  drains: {judgeAs: Maintenance}
+  edition: 2027
   protects:
     namespaces:
       matchExpressions:
-        - key: kubernetes.io/metadata.name
-          operator: In
-          values: [kube-system, kube-public, kube-node-lease, firebreak, chaos-mesh, litmus, rook-ceph, cert-manager]
-  limits:
-    protected: true
+        - {key: environment, operator: NotIn, values: [staging, test, development]}
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
@@ -24,11 +22,11 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
         - {key: environment, operator: In, values: [staging, test, development]}
+  teams: {isolate: true, requireConsent: true}
   limits:
     maxDuration: 4h
     maxDurations: {NetworkPartition: 30m}
@@ -41,7 +39,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   enforcement: Warn
   protects:
     namespaces:
@@ -60,12 +57,13 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
         - {key: environment, operator: In, values: [staging, test, development]}
     databases: ["*"]
+  updates: {}
+  deletions: {}
   limits:
     maxConcurrent: 1
     database:

@@ -7,7 +7,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -25,7 +24,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:
@@ -55,7 +53,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     namespaces:
       matchExpressions:

@@ -1,4 +1,4 @@
-# Minimum healthy pods per tier, in addition to the default policy: API 2, AI 1, databases 1. Documented and tested in tiers.md.
+# Minimum healthy pods per tier, in addition to the baseline: API 2, AI 1, databases 1. Documented and tested in tiers.md.
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
@@ -7,7 +7,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     pods: {matchExpressions: [{key: app, operator: In, values: [pake-api]}]}
   limits:
@@ -22,7 +21,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     pods: {matchExpressions: [{key: app, operator: In, values: [pake-ai-worker]}]}
   limits:
@@ -37,7 +35,6 @@ metadata:
   annotations:
     argocd.argoproj.io/sync-wave: "-1"
 spec:
-  drains: {judgeAs: Maintenance}
   protects:
     databases: ["*"]
   limits:

@@ -10,9 +10,9 @@ chaos:
     BASE: $CI_MERGE_REQUEST_DIFF_BASE_SHA
   # Leave out `--world cluster` if you keep no snapshot.
   script:
-    - firebreak check . ${BASE:+--base=$BASE} --edition 2027 --world cluster --format gitlab > codequality.json || true
-    - firebreak check . ${BASE:+--base=$BASE} --edition 2027 --world cluster --format junit > junit.xml || true
-    - firebreak check . ${BASE:+--base=$BASE} --edition 2027 --world cluster
+    - firebreak check . ${BASE:+--base=$BASE} --world cluster --format gitlab > codequality.json || true
+    - firebreak check . ${BASE:+--base=$BASE} --world cluster --format junit > junit.xml || true
+    - firebreak check . ${BASE:+--base=$BASE} --world cluster
   artifacts:
     when: always
     reports:

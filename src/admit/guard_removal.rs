@@ -15,7 +15,7 @@ use crate::base::request::{Operation, Request, User};
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::guard::deletion::{self, CRD, HOUSEKEEPERS, annotate, is_scratch, name_list};
 use crate::guard::judge::{Verdict, truncate_warning};
-use crate::guard::policy::{Policy, PolicySet, Reason, UPDATES_LIMIT, Violation};
+use crate::guard::policy::{Policy, PolicySet, Reason, UPDATES_LIMIT, Violation, built_in_policy};
 use crate::model::inventory::Group;
 
 /// Number of databases that a record names for each guard.
@@ -43,13 +43,19 @@ pub(crate) fn may_remove_guard(request: &Request) -> bool {
     let target = &request.target;
     let is_policy = target.kind == POLICY && target.group == GROUP;
     match request.operation {
-        Operation::Update => is_policy && request.subresource.is_empty(),
+        Operation::Create | Operation::Update => is_policy && request.subresource.is_empty(),
         Operation::Delete => is_policy || target.kind == "Namespace" || target.kind == CRD.1,
-        Operation::Create | Operation::Connect => false,
+        Operation::Connect => false,
     }
 }
 
 fn removed<'r>(context: Context<'_>, request: &'r Request) -> Option<Removed<'r>> {
+    // A new policy takes the place of the built-in one of its name.
+    if request.operation == Operation::Create {
+        let name = request.object.as_ref()?.reference().name.as_str();
+        return built_in_policy(name).map(|_| Removed::Policy(name));
+    }
+
     let old = request.old_object.as_ref().filter(|old| !old.is_terminating())?;
     let name = old.reference().name.as_str();
     if old.is(GROUP, POLICY) {
@@ -100,7 +106,9 @@ impl GuardRemoval {
         match removed(context, request)? {
             Removed::AllGuards => removal.end_guards(context, &[]),
             Removed::Policy(name) => {
-                let updated = PolicySet::compile(&request.object).ok()?;
+                // The deletion of a policy brings the built-in one of its name back.
+                let successor = request.object.as_ref().or(built_in_policy(name));
+                let updated = PolicySet::compile(successor).ok()?;
                 let others =
                     context.policies.policies().iter().filter(|policy| policy.name != name);
                 removal.end_guards(context, &others.chain(updated.policies()).collect::<Vec<_>>());
@@ -184,8 +192,11 @@ impl GuardRemoval {
             area: guard.area,
             databases: guard.databases.iter().take(MAX_RECORDED).cloned().collect(),
         };
-        let verb =
-            if request.operation == Operation::Delete { "its deletion" } else { "its update" };
+        let verb = match request.operation {
+            Operation::Create => "its creation",
+            Operation::Delete => "its deletion",
+            Operation::Update | Operation::Connect => "its update",
+        };
         Intervention {
             time: Rfc3339Time(now),
             user: request.user.name.clone(),

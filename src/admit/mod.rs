@@ -20,13 +20,14 @@ pub(crate) mod suite;
 
 use jiff::Timestamp;
 
-use crate::api::policy::edition::Edition;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
-use crate::guard::judge::{Decision, Verdict, judge, judge_again};
-use crate::guard::policy::{PolicySet, has_unlisted_targets, lint, schema_errors};
+use crate::guard::judge::{Decision, Verdict, judge, judge_again, truncate_warning};
+use crate::guard::policy::{
+    Enforcement, PolicySet, Violation, has_unlisted_targets, lint, schema_errors,
+};
 use crate::guard::{deletion, update};
 use crate::model::inventory::{Inventory, PROFILE};
 use crate::run::restore::warnings::installed_account;
@@ -128,7 +129,25 @@ pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> 
     {
         add_harms(&mut ruling.verdict, removal.verdict(context, request));
     }
+
+    warn_of_watched_losses(&mut ruling.verdict);
     ruling
+}
+
+/// A policy in Audit mode denies nothing. But data must not go in silence, because that cannot be taken back.
+fn warn_of_watched_losses(verdict: &mut Verdict) {
+    let is_denied = verdict.decision == Decision::Deny;
+    if is_denied || verdict.enforced(Enforcement::Warn).any(Violation::destroys_data) {
+        return;
+    }
+    let Some(loss) = verdict.audited_denials().find(|violation| violation.destroys_data()) else {
+        return;
+    };
+
+    let mut warnings =
+        vec![format!("policy {} only watches, and would deny this: {}", loss.policy, loss.message)];
+    warnings.extend(verdict.headline.iter().map(ToString::to_string));
+    verdict.warnings.extend(warnings.iter().map(|warning| truncate_warning(warning)));
 }
 
 fn admit_for_databases(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
@@ -233,22 +252,6 @@ fn admit_policy(
     let lints = lint(object, &known, context.inventory);
     verdict.warnings.extend(lints.into_iter().map(|lint| lint.message));
     verdict
-        .warnings
-        .extend(request.old_object.as_ref().and_then(|old| stored_default_warning(old, object)));
-    verdict
-}
-
-/// Earlier CRDs stored `state: Any` in a policy that did not set it. When the policy gets an edition, that
-/// value stays, and silently wins over the edition's.
-fn stored_default_warning(old: &Object, new: &Object) -> Option<String> {
-    let has_any = |policy: &Object| policy.value()["spec"]["limits"]["database"]["state"] == "Any";
-    if Edition::of(old).is_some() || Edition::of(new).is_none() || !has_any(old) || !has_any(new) {
-        return None;
-    }
-    Some(format!(
-        r#"the stored limits.database.state: Any wins over the edition's Healthy; unless you mean it, run: kubectl patch brp {} --type merge -p '{{"spec":{{"limits":{{"database":{{"state":null}}}}}}}}'"#,
-        new.reference().name
-    ))
 }
 
 /// Returns the user name of firebreak's ServiceAccount in a cluster, or else that of a default installation.

@@ -16,6 +16,8 @@ pub(crate) const ANNOTATION: &str = "firebreak.dev/ping";
 pub(crate) const DRY_RUN_NAME: &str = "firebreak-doctor-dry-run";
 /// Start of the message of that denial, which continues with the version.
 pub(crate) const RESPONSE: &str = "the dry run has the annotation firebreak.dev/ping";
+/// Text that follows the version. Without it, a command must not count the built-in policies as enforced.
+pub(crate) const HAS_BUILT_IN_POLICIES: &str = "built-in policies apply";
 
 /// Value of the label of that name by which a ping reaches the guard on data.
 pub(crate) const OF_DATA_GUARD: &str = "data";
@@ -73,7 +75,8 @@ pub(crate) fn verdict(
         }
     }
 
-    let mut message = format!("{RESPONSE} (firebreak {})", env!("CARGO_PKG_VERSION"));
+    let mut message =
+        format!("{RESPONSE} (firebreak {}); {HAS_BUILT_IN_POLICIES}", env!("CARGO_PKG_VERSION"));
 
     // The report names a namespace, so it is not for a team that may write only in its own.
     if question == OF_PORTS

@@ -87,13 +87,17 @@ pub(crate) fn tidied(mut crd: CustomResourceDefinition) -> CustomResourceDefinit
     crd
 }
 
-/// Removes number formats that the API server does not recognize, and `nullable`.
+/// Removes number formats that the API server does not recognize, `nullable`, and defaults.
 fn tidy(schema: &mut JSONSchemaProps) {
     if schema.format.as_deref().is_some_and(|format| format.starts_with("uint")) {
         schema.format = None;
         schema.minimum.get_or_insert(0.0);
     }
     schema.nullable = None;
+
+    // The API server would store a default. It would then look like the user's choice, and win over a safer one later.
+    schema.default = None;
+
     for property in schema.properties.iter_mut().flat_map(|map| map.values_mut()) {
         tidy(property);
     }

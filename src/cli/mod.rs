@@ -67,6 +67,8 @@ use terminal::other_context::{ObservingWriter, has_printed_bare_command};
 use terminal::output::ConvertingWriter;
 use terminal::sanitize::print_diagnostic;
 
+use crate::api::policy::edition::Edition;
+
 pub(crate) use terminal::Outcome;
 
 /// Keeps your own tools from taking down your databases on Kubernetes
@@ -75,6 +77,9 @@ pub(crate) use terminal::Outcome;
 struct Cli {
     #[command(subcommand)]
     command: Command,
+    /// Edition that a script was written for. There is only 2027
+    #[arg(long, global = true, hide = true, value_name = "YEAR")]
+    edition: Option<Edition>,
 }
 
 #[derive(Debug, Subcommand)]

@@ -14,10 +14,10 @@ use std::time::{Duration, Instant};
 use criterion::{BenchmarkId, Criterion, criterion_group, criterion_main};
 use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::guard::judge::judge;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
@@ -108,7 +108,7 @@ fn workflow() -> Request {
 fn policies(copies: usize) -> PolicySet {
     let mut objects = Vec::new();
     for copy in 0..copies {
-        for manifest in ManifestReader::default().read_text("policies", DEFAULT_POLICIES).manifests
+        for manifest in ManifestReader::default().read_text("policies", BUILT_IN_POLICIES).manifests
         {
             let mut value = manifest.object.value().clone();
             let name = format!("{}-{copy}", manifest.object.reference().name);

@@ -13,10 +13,10 @@ use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
 use firebreak::chaos;
 use firebreak::chaos::ReferencedObjects;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples::{examples, now, world};
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::guard::judge::judge;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
@@ -98,7 +98,7 @@ fn mixed_manifests() -> String {
 fn bench_check(criterion: &mut Criterion) {
     let world: Vec<Object> = world().unwrap().into_iter().map(|it| it.object).collect();
     let inventory = Inventory::from_objects(&world, Origin::Recorded);
-    let policies = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
+    let policies = ManifestReader::default().read_text("policies", BUILT_IN_POLICIES);
     let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&policies).unwrap();
     let text = mixed_manifests();

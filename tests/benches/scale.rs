@@ -23,10 +23,10 @@ use std::time::{Duration, Instant};
 use chart::{Chart, Line, format_number};
 use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::guard::judge::{Decision, judge};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{ClusterCache, Inventory, find_live};
 use serde_json::{Value, json};
@@ -68,7 +68,7 @@ fn chaos(name: &str, workload: usize, value: usize) -> Object {
 }
 
 fn default_policies() -> Vec<Value> {
-    let read = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
+    let read = ManifestReader::default().read_text("policies", BUILT_IN_POLICIES);
     let manifests = read.manifests.iter();
     manifests.map(|it| it.object.value().clone()).collect()
 }

@@ -22,9 +22,9 @@ use axum::routing::post;
 use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cli::commands::demo::client::Client;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::tls::EphemeralCa;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::connections::{ConnectionLimits, Listener, ListenerPhase};
@@ -87,7 +87,7 @@ const POLICY_SETS: [(&str, usize); 2] =
 /// Returns copies of the default policies. All but the first `matching` select a team that owns no
 /// namespace in the cluster.
 fn policies(matching: usize) -> PolicySet {
-    let defaults = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
+    let defaults = ManifestReader::default().read_text("policies", BUILT_IN_POLICIES);
     let copies = defaults.manifests.iter().cycle().take(POLICIES);
     let named = copies.enumerate().map(|(index, manifest)| {
         let mut value = manifest.object.value().clone();

@@ -24,8 +24,8 @@ class Isolation(IntEnum):
 
 
 def default_policies() -> list[Object]:
-    """Returns policies/default.yaml, without the policy for the system's namespaces."""
-    policies = documents(REPOSITORY / "policies/default.yaml")
+    """Returns policies/baseline.yaml, without the policy for the system's namespaces."""
+    policies = documents(REPOSITORY / "policies/baseline.yaml")
     return [policy for policy in policies if "namespaces" not in policy["spec"].get("protects", {})]
 
 

@@ -206,7 +206,7 @@ def test_missing_plugin_gets_a_warning(database: Database, results: Results) -> 
 
 def test_printed_steps_drain_every_worker_while_writes_go_on(database: Database, results: Results) -> None:
     cluster = database.cluster
-    policies = f"--filename={REPOSITORY}/policies/default.yaml"
+    policies = f"--filename={REPOSITORY}/policies/baseline.yaml"
     pods = {pod["metadata"]["uid"] for pod in database.pods()}
     # The first node runs the control plane, and has no other to give way to.
     cluster.kubectl("label", "nodes", *database.nodes, "firebreak.dev/drain=pending")

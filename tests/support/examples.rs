@@ -5,8 +5,9 @@ use std::fs;
 
 use firebreak::base::object::Object;
 use firebreak::base::request::Request;
-use firebreak::cli::inputs::{DEFAULT_POLICIES, examples};
+use firebreak::cli::inputs::examples;
 use firebreak::cluster::k8s::review;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 
 use super::source;
@@ -42,7 +43,7 @@ pub(crate) fn example_objects() -> Vec<Object> {
 }
 
 pub(crate) fn default_policies() -> PolicySet {
-    World::from_yaml(DEFAULT_POLICIES).policies()
+    World::from_yaml(BUILT_IN_POLICIES).policies()
 }
 
 /// Returns the admission request of each example, with its file name.

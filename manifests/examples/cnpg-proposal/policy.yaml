@@ -31,4 +31,3 @@ spec:
     minHealthy: 2
     maxSharePercent: 34
     database: {primary: Never, primaryInRuns: WithHealthyStandby, quorum: Keep, state: Healthy}
-  onBreach: Abort

@@ -1,3 +1,16 @@
+# The built-in policy has stricter limits than this stack's, so this replaces it with one that leaves the stack out.
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata:
+  name: baseline
+  annotations: {firebreak.dev/relaxed-because: the stack has policies of its own}
+spec:
+  edition: 2027
+  protects:
+    namespaces:
+      matchExpressions:
+        - {key: kubernetes.io/metadata.name, operator: NotIn, values: [database, pake-api, pake-ai]}
+---
 # No chaos may reach these namespaces.
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy

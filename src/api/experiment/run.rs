@@ -34,7 +34,7 @@ use crate::api::common::values::Rfc3339Time;
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 #[schemars(extend("x-kubernetes-validations" = [{
-    "rule": "self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun",
+    "rule": "self.experiment == oldSelf.experiment && (has(self.dryRun) && self.dryRun) == (has(oldSelf.dryRun) && oldSelf.dryRun)",
     "message": "experiment and dryRun are immutable; create a new run",
 }, {
     "rule": "!has(oldSelf.tick) || has(self.tick) && self.tick == oldSelf.tick",
@@ -43,7 +43,7 @@ use crate::api::common::values::Rfc3339Time;
     "rule": "!has(oldSelf.frozen) || has(self.frozen) && self.frozen == oldSelf.frozen",
     "message": "frozen is immutable once set",
 }, {
-    "rule": "!oldSelf.abort || self.abort",
+    "rule": "!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort",
     "message": "abort cannot be unset",
 }]))]
 pub struct ExperimentRunSpec {

@@ -1,6 +1,8 @@
 //! API types for `spec.deletions` of a BlastRadiusPolicy.
 
-use schemars::{JsonSchema, Schema};
+use std::time::Duration;
+
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::EnforcementAction;
@@ -9,14 +11,14 @@ use crate::api::common::values::DurationString;
 /// The section `deletions` of a policy.
 #[derive(Debug, Clone, Copy, PartialEq, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = make_require_optional)]
 pub(crate) struct DeletionsSpec {
     /// Action to take on a request that violates these rules. Defaults to `spec.enforcement`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "EnforcementAction")]
     pub(crate) enforcement: Option<EnforcementAction>,
     /// `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
-    /// `Confirmation` admits it only if the loss is confirmed. Required, unless the policy has an edition.
+    /// `Confirmation` admits it only if the loss is confirmed. Defaults to `Confirmation`.
+    #[serde(default)]
     pub(crate) require: Requirement,
     /// Age up to which a backup counts as recent. Defaults to `26h`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -24,27 +26,30 @@ pub(crate) struct DeletionsSpec {
     /// If true, a confirmation counts only if two people agree. ServiceAccounts do not count.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) second_person: bool,
-    /// Age at which a confirmation lapses. If set, a confirmation in the database's first manifest is ignored.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) max_confirmation_age: Option<DurationString>,
-    /// If true, `require` also applies to the deletion of a database whose claims or volumes stay.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    /// Age at which a confirmation lapses. One in the database's first manifest is ignored. Defaults to `24h`.
+    #[serde(default = "one_day")]
+    pub(crate) max_confirmation_age: DurationString,
+    /// If true, `require` also applies to the deletion of a database whose claims or volumes stay. Defaults to true.
+    #[serde(default = "enabled")]
     pub(crate) even_if_data_stays: bool,
     /// If true, firebreak sets the volumes of the databases to `Retain`, so that `firebreak undelete` can bring them
-    /// back. This needs the chart value `rbac.keepVolumes`.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    /// back. It does so in Audit mode too. Defaults to true.
+    #[serde(default = "enabled")]
     pub(crate) keep_volumes: bool,
 }
 
-/// An edition supplies `require` before the policy is deserialized, so the API server must accept
-/// its absence. A rule on the whole spec demands it of a policy without an edition.
-fn make_require_optional(schema: &mut Schema) {
-    schema.remove("required");
+fn one_day() -> DurationString {
+    DurationString(Duration::from_hours(24))
+}
+
+fn enabled() -> bool {
+    true
 }
 
 /// What a request that destroys data needs.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub(crate) enum Requirement {
     Backup,
+    #[default]
     Confirmation,
 }

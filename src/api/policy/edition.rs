@@ -1,6 +1,7 @@
-//! Editions: named sets of defaults. Released behaviour must stay, so better defaults come with an edition.
+//! The defaults of a policy.
 //!
-//! An edition only fills in what a policy leaves out, before it is compiled. No limit asks for it.
+//! Each field has the same default in every policy. An edition only adds the limits and sections of the baseline that a
+//! policy leaves out, before the policy is compiled.
 
 use std::borrow::Cow;
 use std::fmt;
@@ -12,8 +13,8 @@ use serde_json::{Value, json};
 
 use crate::base::object::Object;
 
-/// A set of defaults. Later editions are greater.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+/// A version of the baseline.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "u32", into = "u32")]
 pub(crate) enum Edition {
     Of2027,
@@ -35,19 +36,13 @@ impl Edition {
     }
 
     /// Returns the spec that a policy of this edition has wherever it says nothing.
-    fn policy_defaults(self) -> Value {
+    fn baseline(self) -> Value {
         match self {
             Self::Of2027 => json!({
-                "onBreach": "Abort",
                 "teams": {"isolate": true, "requireConsent": true},
-                "drains": {"judgeAs": "Maintenance", "judgeAutoscalers": true},
-                "deletions": {
-                    "require": "Confirmation",
-                    "maxConfirmationAge": "24h",
-                    "evenIfDataStays": true,
-                    "keepVolumes": true,
-                },
-                "updates": {"whenHarmful": "Deny"},
+                "drains": {},
+                "deletions": {},
+                "updates": {},
                 "limits": {
                     "minHealthy": 1,
                     "maxSharePercent": 50,
@@ -56,23 +51,9 @@ impl Edition {
                     "maxDuration": "1h",
                     "maxDurations": {"NetworkPartition": "10m"},
                     "intensity": {"cpuPercent": 95},
-                    "database": {
-                        "primary": "Never",
-                        "primaryInRuns": "WithHealthyStandby",
-                        "quorum": "Keep",
-                        "writeStalls": "Deny",
-                        "maxUnits": 1,
-                        "state": "Healthy",
-                    },
+                    "database": {"primaryInRuns": "WithHealthyStandby", "maxUnits": 1},
                 },
             }),
-        }
-    }
-
-    /// Returns the policies that a command applies besides all others, as YAML. They are also the draft.
-    pub(crate) fn built_in_policies(self) -> &'static str {
-        match self {
-            Self::Of2027 => include_str!("../../../policies/baseline.yaml"),
         }
     }
 }
@@ -123,31 +104,33 @@ impl JsonSchema for Edition {
 }
 
 /// Returns a policy with the defaults of its edition, if it has one.
-#[must_use]
-pub fn with_edition_defaults(policy: &Object) -> Cow<'_, Object> {
+pub(crate) fn with_edition_defaults(policy: &Object) -> Cow<'_, Object> {
     let Some(edition) = Edition::of(policy) else {
         return Cow::Borrowed(policy);
     };
     let mut value = policy.value().clone();
-    let mut defaults = edition.policy_defaults();
-    // Match conditions describe chaos, so a policy that has some cannot guard deletions or updates.
-    if !value["spec"]["matchConditions"][0].is_null() {
-        defaults["deletions"] = Value::Null;
-        defaults["updates"] = Value::Null;
-    }
-    fill(&mut value["spec"], &defaults);
+    fill(&mut value["spec"], &edition.baseline());
     Object::new(value).map_or(Cow::Borrowed(policy), Cow::Owned)
 }
 
 /// Returns the spec of a valid policy with every default: those of its edition, and those of each field.
 pub(crate) fn effective_spec(policy: &Object) -> Value {
     let mut spec = with_edition_defaults(policy).value()["spec"].clone();
+
+    // Limits on databases guard their maintenance too.
+    let limits = &spec["limits"];
+    if limits["database"].is_object() || limits["protected"] == true {
+        fill(&mut spec, &json!({"drains": {}}));
+    }
+    if spec["updates"].is_object() {
+        fill(&mut spec, &json!({"updates": {"whenHarmful": "Deny"}}));
+    }
+
     let always = json!({
         "enforcement": "Deny",
         "suspectedChaos": "Audit",
-        "onBreach": "Report",
+        "onBreach": "Abort",
         "protects": {},
-        "drains": {"judgeAs": "Chaos", "judgeAutoscalers": false, "whenStuck": "Warn"},
         "updates": {"whenHarmful": "Warn"},
         "limits": {"effects": ["Down", "Isolated", "Degraded"]},
     });
@@ -158,14 +141,24 @@ pub(crate) fn effective_spec(policy: &Object) -> Value {
     let primary = spec["limits"]["database"]["primary"].as_str().unwrap_or("Never");
     let sections = [
         ("/teams", json!({"enforcement": enforcement, "isolate": false, "requireConsent": false})),
-        ("/deletions", json!({"enforcement": enforcement, "maxBackupAge": "26h"})),
+        (
+            "/drains",
+            json!({"judgeAs": "Maintenance", "judgeAutoscalers": true, "whenStuck": "Warn"}),
+        ),
+        (
+            "/deletions",
+            json!({
+                "enforcement": enforcement, "require": "Confirmation", "maxBackupAge": "26h",
+                "maxConfirmationAge": "24h", "evenIfDataStays": true, "keepVolumes": true,
+            }),
+        ),
         ("/windows", json!({"timeZone": "UTC"})),
         ("/limits/optIn", json!({"scope": "Either"})),
         (
             "/limits/database",
             json!({
                 "primary": primary, "primaryInRuns": primary, "minStandbys": 1, "quorum": "Keep",
-                "state": "Any", "writeStalls": "Warn", "dependencies": "Warn",
+                "state": "Healthy", "writeStalls": "Deny", "dependencies": "Warn",
             }),
         ),
         ("/limits/database/backup", json!({"maxArchiveLag": "1h", "onUnknown": "Deny"})),
@@ -182,7 +175,7 @@ pub(crate) fn effective_spec(policy: &Object) -> Value {
 fn fill(value: &mut Value, defaults: &Value) {
     match (value, defaults) {
         (Value::Object(fields), Value::Object(defaults)) => {
-            for (name, default) in defaults.iter().filter(|(_, default)| !default.is_null()) {
+            for (name, default) in defaults {
                 fill(fields.entry(name).or_insert(Value::Null), default);
             }
         }

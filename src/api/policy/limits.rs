@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
-use serde_json::Value;
 
 use super::Strictness;
 use crate::api::common::values::{ActionName, Count, DurationString, EffectName};
@@ -185,7 +184,6 @@ pub(crate) struct Accounts {
 /// may be the primary.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(transform = store_no_default_state)]
 pub(crate) struct DatabaseLimits {
     /// Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
     /// `quorum` applies instead. If there is a single primary but it cannot be identified, every
@@ -207,7 +205,7 @@ pub(crate) struct DatabaseLimits {
     #[serde(default)]
     pub(crate) quorum: QuorumRule,
     /// Action to take if a fault can block commits although quorum is kept, as isolating a synchronous
-    /// standby does. Defaults to `Warn`.
+    /// standby does. Defaults to `Deny`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Strictness")]
     pub(crate) write_stalls: Option<Strictness>,
@@ -222,7 +220,7 @@ pub(crate) struct DatabaseLimits {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
     pub(crate) max_units: Option<u32>,
-    /// State that a database must be in before it may be hit. Defaults to `Any`.
+    /// State that a database must be in before it may be hit. Defaults to `Healthy`.
     #[serde(default)]
     pub(crate) state: DatabaseState,
     /// Maximum replication lag. Unknown lag exceeds the limit.
@@ -231,13 +229,6 @@ pub(crate) struct DatabaseLimits {
     /// Requirements on the backups of the database.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) backup: Option<BackupRule>,
-}
-
-/// The API server would store the default of `state`, which then looks like a choice against that of the edition.
-fn store_no_default_state(schema: &mut Schema) {
-    if let Some(Value::Object(state)) = schema.pointer_mut("/properties/state") {
-        state.remove("default");
-    }
 }
 
 /// Whether the primary of a database may be hit.
@@ -265,9 +256,9 @@ pub(crate) enum QuorumRule {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub(crate) enum DatabaseState {
     /// The database must be healthy, and not paused, upgrading, restoring or backing up.
+    #[default]
     Healthy,
     /// The state is not checked.
-    #[default]
     Any,
 }
 

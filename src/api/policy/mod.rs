@@ -8,7 +8,7 @@ pub(crate) mod teams;
 pub(crate) mod updates;
 pub(crate) mod windows;
 pub(crate) mod permit;
-pub mod edition;
+pub(crate) mod edition;
 
 use std::collections::BTreeMap;
 
@@ -58,14 +58,10 @@ pub(crate) const EXEMPTION: &str = "Exemption";
     printcolumn = r#"{"name": "Age", "type": "date", "jsonPath": ".metadata.creationTimestamp"}"#
 )]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-#[schemars(extend("x-kubernetes-validations" = [{
-    "rule": "has(self.edition) || !has(self.deletions) || has(self.deletions.require)",
-    "message": "deletions.require must be set in a policy without an edition",
-}]))]
 pub struct BlastRadiusPolicySpec {
-    /// Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates
-    /// and data without further settings, and `postgresql` in `protects.databases` means the engine.
-    /// A field that is set still wins. `firebreak check --show-policies` prints the result.
+    /// With `2027`, the policy starts from the limits of the baseline, and guards chaos, maintenance, updates
+    /// and data. A field that is set still wins. Without it, the policy adds only what it says.
+    /// `firebreak check --show-policies` prints the result.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Edition")]
     pub(crate) edition: Option<Edition>,
@@ -82,7 +78,7 @@ pub struct BlastRadiusPolicySpec {
     pub(crate) suspected_chaos: Option<EnforcementAction>,
     /// Action to take when chaos that is already live comes to violate the policy, for example
     /// because another member fails: `Report` emits an Event, a metric and an audit finding, and
-    /// `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
+    /// `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Abort`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "BreachAction")]
     pub(crate) on_breach: Option<BreachAction>,
@@ -99,13 +95,16 @@ pub struct BlastRadiusPolicySpec {
     /// Rules for a cluster that several teams share. They apply only with the enforcement `Deny`.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) teams: Option<TeamsSpec>,
-    /// Rules for evictions and deletions of the members of protected databases. They need `guardPods`.
+    /// Rules for evictions and deletions of the members of protected databases. A policy guards those if
+    /// it has this section, even an empty one, or limits for databases.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) drains: Option<DrainsSpec>,
-    /// Rules for requests that destroy the data of protected databases. They need `guardData`.
+    /// Rules for requests that destroy the data of protected databases. A policy guards that data if it
+    /// has this section, even an empty one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) deletions: Option<DeletionsSpec>,
-    /// Rules for updates, and for other requests that leave a protected database worse off.
+    /// Rules for updates, and for other requests that leave a protected database worse off. Without this
+    /// section, a policy only warns of those.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) updates: Option<UpdatesSpec>,
     /// Named CEL expressions for use in rules, for example as `variables.owner`. A variable can
@@ -120,9 +119,9 @@ pub struct BlastRadiusPolicySpec {
     #[schemars(length(max = 64))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub(crate) rules: Vec<RuleSpec>,
-    /// CEL conditions that must all be true for the policy, including its limits, to apply. They
-    /// have the same inputs as rules, except for `variables`. A condition that fails to evaluate is
-    /// a violation, unless another one is false.
+    /// CEL conditions that must all be true for the policy to apply to chaos. Its guards on maintenance,
+    /// updates and data do not depend on them. They have the same inputs as rules, except for `variables`.
+    /// A condition that fails to evaluate is a violation, unless another one is false.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 64))]
     #[schemars(extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
@@ -153,9 +152,9 @@ pub(crate) enum Strictness {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub(crate) enum BreachAction {
     /// Report the breach.
-    #[default]
     Report,
     /// Report the breach and stop the chaos.
+    #[default]
     Abort,
 }
 
@@ -176,8 +175,8 @@ pub(crate) struct Protects {
     pub(crate) pods: Option<Selector>,
     /// Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
     /// the API group, `Cluster.postgresql.cnpg.io`, or of these profiles or engines, such as
-    /// `vault`. Without an edition, `postgresql` is the kind of Zalando's operator, and not the engine. Use `StatefulSet` for databases that are recognized without an operator, and `*`
-    /// for all databases. If unset, both databases and other workloads are protected.
+    /// `vault` or `postgresql`. Use `StatefulSet` for databases that are recognized without an operator, and
+    /// `*` for all databases. If unset, both databases and other workloads are protected.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub(crate) databases: Option<Vec<String>>,

@@ -11,7 +11,7 @@ use super::Strictness;
 pub(crate) struct UpdatesSpec {
     /// Action to take on an unconfirmed request after which a database would not serve, not start again,
     /// lose its data or lose its backups. What is plainly meant, such as a pause, only ever gets a warning.
-    /// Defaults to `Warn`.
+    /// Defaults to `Deny`.
     #[schemars(with = "Strictness")]
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) when_harmful: Option<Strictness>,

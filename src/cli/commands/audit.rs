@@ -97,7 +97,7 @@ impl AuditArgs {
         let output = CheckOutput {
             command: "firebreak audit",
             exempt: args.exempt_command(&self.paths, Vec::new()),
-            ..CheckOutput::of(judged, objects, args)
+            ..CheckOutput::of(judged, objects)
         };
         args.write(output, out)
     }

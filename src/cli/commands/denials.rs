@@ -25,7 +25,7 @@ use crate::cli::terminal::columns::{has_headers, qualified, table};
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text};
 use crate::cluster::k8s::stored_runs::firebreak_ref;
-use crate::guard::policy::{Reason, did_you_mean, nearest};
+use crate::guard::policy::{Reason, built_in_policy, did_you_mean, nearest};
 use crate::run::history::HISTORY_PAGE;
 
 const HEADER: [&str; 9] =
@@ -134,7 +134,8 @@ impl DenialsArgs {
             ));
         }
         let kind = firebreak_ref(POLICY, "", "");
-        let policies = require_name(client, &kind, "policy", self.policy.as_deref()).await?;
+        let stored = self.policy.as_deref().filter(|name| built_in_policy(name).is_none());
+        let policies = require_name(client, &kind, "policy", stored).await?;
         let is_audit = |policy: &Object| {
             let spec = &policy.value()["spec"];
             spec["enforcement"] == "Audit" || spec["deletions"]["enforcement"] == "Audit"

@@ -156,9 +156,9 @@ mod tests {
         let named = ClusterFlags { live: " --context prod".to_owned(), world: String::new() };
         assert_eq!(
             named.add_to_advice(
-                "set `kubectl`'s field `a | b`, and run `firebreak init policy --context --edition 2027 | kubectl apply --filename -`"
+                "set `kubectl`'s field `a | b`, and run `firebreak init policy --context | kubectl apply --filename -`"
             ),
-            "set `kubectl`'s field `a | b`, and run `firebreak init policy --context prod --edition 2027 | kubectl --context prod apply --filename -`"
+            "set `kubectl`'s field `a | b`, and run `firebreak init policy --context prod | kubectl --context prod apply --filename -`"
         );
     }
 }

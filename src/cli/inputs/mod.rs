@@ -9,7 +9,6 @@ pub(crate) mod files;
 pub(crate) mod live;
 pub(crate) mod kubectl;
 pub mod manifest;
-pub(crate) mod edition;
 pub(crate) mod policies;
 pub(crate) mod policy_candidates;
 pub(crate) mod policy_selection;
@@ -60,9 +59,6 @@ use repository::{RepositoryArgs, RepositoryObjects};
 /// Follows the name of an object on which the limits that need pods were not evaluated.
 pub(crate) const LACKS_PODS: &str = "could not be judged in full, because the files do not define its pods; \
     name their manifests too, or specify --world or --context";
-
-/// The built-in policies, used when no others are given.
-pub const DEFAULT_POLICIES: &str = crate::guard::policy::BUILT_IN_POLICIES;
 
 /// Arguments that select the cluster, the default namespace and the time.
 #[derive(Debug, Clone, clap::Args)]

@@ -2,14 +2,11 @@
 
 use anyhow::{Context as _, anyhow, bail};
 
-use super::DEFAULT_POLICIES;
-use super::edition::EditionArgs;
 use super::location::PolicyOrigin;
 use super::manifest::{ManifestReader, ManifestSet};
 use super::policy_files::{PolicyFiles, valid_profiles};
 use super::policy_selection::PolicySelection;
 use crate::admit::configuration::{has_wrong_group, unknown_kind};
-use crate::api::policy::edition::Edition;
 use crate::api::policy::{GROUP, POLICY};
 use crate::backup::{self, Defaults};
 use crate::base::object::Object;
@@ -45,15 +42,13 @@ impl WorldPolicies {
         matches!(self, Self { untold: Some(_), .. })
     }
 
-    /// Applies the isolation of these policies to an inventory, or that of the built-in ones if there are none.
+    /// Applies the isolation of these policies, and of the built-in ones, to an inventory.
     pub(crate) fn isolate(&self, inventory: &Inventory) -> Inventory {
-        let own = PolicySet::in_force(&self.found);
-        let policies = if own.is_empty() { PolicySet::built_in() } else { &own };
-        policies.isolate(inventory).into_owned()
+        PolicySet::of_cluster(&self.found).isolate(inventory).into_owned()
     }
 }
 
-/// Policies and BackupDefaults given as arguments, which override those of the cluster.
+/// The objects given as arguments. Policies add to those of the cluster, and BackupDefaults replace them.
 #[derive(Default, Clone)]
 pub(crate) struct PolicyOverride {
     /// Policies and Exemptions.
@@ -64,10 +59,6 @@ pub(crate) struct PolicyOverride {
     profiles: Vec<Object>,
     /// The stores of backup plugins, which the draft of BackupDefaults has beside them.
     pub(crate) stores: Vec<Object>,
-    /// Objects that apply besides whichever policies are chosen.
-    pub(super) added: Vec<Object>,
-    /// The edition whose built-in policies always apply. All others then add to them.
-    pub(super) baseline: Option<Edition>,
     /// The policies among the checked files.
     pub(super) repository: PolicyFiles,
     /// Whether those are about to be applied to the cluster.
@@ -114,39 +105,10 @@ impl PolicyOverride {
         })
     }
 
-    /// Whether there is at least one policy. With only BackupDefaults, the policies of the cluster
-    /// stay in force.
+    /// Whether there is at least one policy, and not only BackupDefaults or profiles.
     #[must_use]
     pub(crate) fn has_policies(&self) -> bool {
         self.named.iter().any(|object| object.is(GROUP, POLICY))
-    }
-
-    /// Like [`Self::read`], with further paths whose policies replace only those of their names.
-    pub(crate) fn read_with_added(
-        paths: &[String],
-        added: &[String],
-        edition: EditionArgs,
-    ) -> anyhow::Result<Self> {
-        let mut own = Self::read(paths)?;
-        own.baseline = edition.defaults().baseline;
-        if added.is_empty() {
-            return Ok(own);
-        }
-        let further = Self::read(added)?;
-        own.added = further.files.objects().cloned().collect();
-        own.profiles.extend(further.profiles);
-        own.files.merge(further.files);
-        Ok(own)
-    }
-
-    /// Like [`Self::read`], for a command that has an edition.
-    pub(crate) fn read_in(paths: &[String], edition: EditionArgs) -> anyhow::Result<Self> {
-        Self::read_with_added(paths, &[], edition)
-    }
-
-    /// Whether the policies of the cluster are set aside for these.
-    pub(crate) fn replaces_cluster(&self) -> bool {
-        self.has_policies() && self.baseline.is_none()
     }
 
     /// Makes the checked files count as about to be applied, with their policies and their databases.
@@ -170,10 +132,9 @@ impl PolicyOverride {
     /// Returns how the cluster is read with these overrides.
     pub(crate) fn read_options(&self) -> ReadOptions<'_> {
         ReadOptions {
-            with_policies: !self.replaces_cluster(),
+            with_policies: true,
             profiles: &self.profiles,
             expects_sync: self.expects_sync,
-            adds_up: self.baseline.is_some(),
         }
     }
 }
@@ -187,18 +148,16 @@ pub(crate) struct ReadOptions<'o> {
     pub(crate) profiles: &'o [Object],
     /// Whether the inputs are about to be applied to the cluster.
     pub(crate) expects_sync: bool,
-    /// Whether policies of one name apply together, instead of being an error.
-    pub(crate) adds_up: bool,
 }
 
 impl ReadOptions<'_> {
     pub(crate) fn with_profiles(self, profiles: &[Object]) -> ReadOptions<'_> {
-        let Self { with_policies, expects_sync, adds_up, .. } = self;
-        ReadOptions { with_policies, profiles, expects_sync, adds_up }
+        let Self { with_policies, expects_sync, .. } = self;
+        ReadOptions { with_policies, profiles, expects_sync }
     }
 
     pub(crate) fn new(with_policies: bool) -> Self {
-        Self { with_policies, profiles: &[], expects_sync: false, adds_up: false }
+        Self { with_policies, profiles: &[], expects_sync: false }
     }
 }
 
@@ -213,9 +172,8 @@ pub(crate) struct ActivePolicies {
 }
 
 impl ActivePolicies {
-    /// Selects the given policies, or else those of the world, or else the built-in default. If the
-    /// policies of a live cluster cannot be listed, the resulting set permits nothing. Exemptions
-    /// of the world also apply to the built-in default.
+    /// Selects the given policies, those of the world and the built-in ones. If the policies of a
+    /// live cluster cannot be listed, the resulting set permits nothing.
     ///
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
@@ -230,18 +188,6 @@ impl ActivePolicies {
     pub(crate) fn backup_defaults(&self) -> anyhow::Result<Defaults> {
         compile_defaults(&self.defaults)
     }
-}
-
-/// Returns the built-in policies of an edition, or those that apply without one if there are no others.
-pub(crate) fn built_in_policies(edition: Option<Edition>) -> anyhow::Result<Vec<Object>> {
-    let text = edition.map_or(DEFAULT_POLICIES, Edition::built_in_policies);
-    into_objects(ManifestReader::default().read_text("the built-in policies", text))
-}
-
-pub(super) fn with_added(mut objects: Vec<Object>, added: &[Object]) -> Vec<Object> {
-    objects.retain(|object| added.iter().all(|other| other.reference() != object.reference()));
-    objects.extend_from_slice(added);
-    objects
 }
 
 fn compile_defaults(objects: &[Object]) -> anyhow::Result<Defaults> {

@@ -22,7 +22,7 @@ pub(crate) fn reason_of(object: &Object) -> Option<&str> {
 pub(crate) enum PolicySource {
     BuiltIn,
     Cluster,
-    /// In the paths of `--policy`, `--add-policy` or the project file.
+    /// In the paths of `--policy` or the project file.
     Named,
     /// Among the checked files.
     Repository,
@@ -34,8 +34,7 @@ pub(crate) enum SetAside {
     /// Another object of its name is the same, or at least as strict.
     Covered(PolicySource),
     ReplacedByNamesake(PolicySource),
-    ReplacedByAll(PolicySource),
-    /// It is only among the files of a check that expects no sync.
+    /// It is only among the files of an audit.
     NotInCluster,
     ExemptionNotSynced,
     Invalid,
@@ -71,12 +70,7 @@ impl SetAside {
             Self::ReplacedByNamesake(other) => {
                 format!("the one of its name ({}) replaces it", other.label())
             }
-            Self::ReplacedByAll(other) => {
-                format!("without an edition, the other policies ({}) replace it", other.label())
-            }
-            Self::NotInCluster => {
-                "without an edition, --base or --strict, only those of the cluster apply".to_owned()
-            }
+            Self::NotInCluster => "an audit judges by the policies that the cluster has".to_owned(),
             Self::ExemptionNotSynced => "an Exemption applies once the cluster has it".to_owned(),
             Self::Invalid => "it is invalid, so the cluster would refuse it".to_owned(),
         }
@@ -99,7 +93,7 @@ pub(super) fn is_namesake(one: &Object, other: &Object) -> bool {
     (&one.group, &one.kind, &one.name) == (&other.group, &other.kind, &other.name)
 }
 
-/// Whether two objects differ at most in their metadata, and in the defaults that the API server adds.
+/// Whether two objects differ at most in their metadata, and in the defaults that they spell out.
 pub(super) fn is_same(one: &Object, other: &Object) -> bool {
     if !is_namesake(one, other) {
         return false;

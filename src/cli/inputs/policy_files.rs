@@ -36,11 +36,7 @@ impl PolicyFiles {
         let mut files = Self::of(inputs);
         if options.with_policies {
             let of_world = Self::of(world.unwrap_or(inputs));
-            if options.adds_up {
-                of_world.validate_each()?;
-            } else {
-                of_world.validate()?;
-            }
+            of_world.validate_each()?;
             files.merge(of_world);
         }
         Ok(files)
@@ -58,11 +54,6 @@ impl PolicyFiles {
         if self.objects().all(|object| *object != manifest.object) {
             self.0.push(manifest);
         }
-    }
-
-    /// Returns the manifest of one of its objects.
-    pub(crate) fn only(&self, object: &Object) -> Self {
-        Self(self.0.iter().filter(|manifest| manifest.object == *object).cloned().collect())
     }
 
     pub(crate) fn manifests(&self) -> &[Manifest] {

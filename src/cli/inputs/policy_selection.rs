@@ -1,30 +1,23 @@
 //! The one source of the policies that a command judges with: which apply, where each is from, and
 //! which are set aside.
 //!
-//! Under an edition they only add up. Without one, named policies replace those of the cluster, and
-//! those replace the built-in ones.
+//! They add up. Only a policy that starts from the baseline and gives a reason replaces a built-in one.
 
 use std::collections::BTreeMap;
 
-use anyhow::Context as _;
-
 use super::location::PolicyOrigin;
-use super::policies::{
-    ActivePolicies, PolicyOverride, WorldPolicies, backup_defaults, built_in_policies, compile,
-    with_added,
-};
+use super::policies::{ActivePolicies, PolicyOverride, WorldPolicies, backup_defaults, compile};
 use super::policy_candidates::{
     Candidate, PolicySource, RELAXED_BECAUSE, SetAside, as_enforced, covers, is_namesake, is_same,
     reason_of,
 };
-use super::policy_files::PolicyFiles;
 use crate::api::policy::edition::Edition;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
 use crate::base::object::Object;
 use crate::cli::terminal::columns::short_list;
-use crate::guard::policy::PolicySet;
 use crate::guard::policy::weakening::{self, KEEP_VOLUMES, Weakening};
+use crate::guard::policy::{PolicySet, built_in_policies};
 
 /// Everything that was found, and what became of it.
 pub(crate) struct PolicySelection {
@@ -32,16 +25,12 @@ pub(crate) struct PolicySelection {
     /// Why the policies of the cluster are unknown, if they count. No chaos is then allowed.
     pub(crate) list_error: Option<String>,
     pub(crate) origin: PolicyOrigin,
-    /// Whether the policies only add up.
-    pub(crate) adds_up: bool,
     backup_defaults: Vec<Object>,
     /// The names of the built-in policies that apply although a policy of their name tries to relax them.
     pub(crate) unrelaxed: Vec<String>,
 }
 
 impl PolicySelection {
-    /// # Errors
-    /// Fails if two policies of the repository would apply under one name.
     pub(crate) fn of(given: &PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
         let is_unknown = world.is_unknown();
         let WorldPolicies { found, untold } = world;
@@ -49,26 +38,30 @@ impl PolicySelection {
         let defaults = given.defaults().map_or_else(|| backup_defaults(&found), <[Object]>::to_vec);
         let mut selection = Self {
             candidates: Vec::new(),
-            list_error: untold.filter(|_| !given.replaces_cluster()),
+            list_error: untold,
             origin: match (given.has_policies(), has_own) {
                 (true, _) => PolicyOrigin::Given,
                 (false, true) => PolicyOrigin::World,
                 (false, false) => PolicyOrigin::Shipped,
             },
-            adds_up: given.baseline.is_some(),
-            backup_defaults: with_added(defaults, &backup_defaults(&given.added)),
+            backup_defaults: defaults,
             unrelaxed: Vec::new(),
         };
+
+        for object in built_in_policies() {
+            selection.push(object.clone(), PolicySource::BuiltIn, None);
+        }
+
         let of_world =
             if given.is_own_world { PolicySource::Repository } else { PolicySource::Cluster };
-        if let Some(edition) = given.baseline {
-            let mut others: Vec<(Object, PolicySource)> =
-                found.into_iter().map(|object| (object, of_world)).collect();
-            let named = given.named.iter().chain(&given.added);
-            others.extend(named.map(|object| (object.clone(), PolicySource::Named)));
-            selection.add_up(edition, others, given, has_own)?;
-        } else {
-            selection.replace_in_turn(given, found, of_world, has_own)?;
+        for object in found {
+            selection.add(object, of_world)?;
+        }
+        for object in &given.named {
+            selection.add(object.clone(), PolicySource::Named)?;
+        }
+        for object in selection.unsynced(given, has_own) {
+            selection.add(object.clone(), PolicySource::Repository)?;
         }
         Ok(selection)
     }
@@ -83,16 +76,6 @@ impl PolicySelection {
     fn push_besides(&mut self, object: Object, source: PolicySource) {
         let is_besides = self.namesakes(&object).next().is_some();
         self.candidates.push(Candidate { object, source, set_aside: None, is_besides });
-    }
-
-    /// Adds an object in the place of those of its name from other sources.
-    fn push_instead(&mut self, object: Object, source: PolicySource) {
-        for other in &mut self.candidates {
-            if other.set_aside.is_none() && is_namesake(&other.object, &object) {
-                other.set_aside = Some(SetAside::ReplacedByNamesake(source));
-            }
-        }
-        self.push(object, source, None);
     }
 
     pub(crate) fn applied(&self) -> impl Iterator<Item = &Candidate> {
@@ -118,9 +101,7 @@ impl PolicySelection {
             if is_known || !object.is(GROUP, POLICY) && !object.is(GROUP, EXEMPTION) {
                 continue;
             }
-            let set_aside = if given.replaces_cluster() {
-                SetAside::ReplacedByAll(PolicySource::Named)
-            } else if !given.expects_sync {
+            let set_aside = if !given.expects_sync {
                 SetAside::NotInCluster
             } else if PolicySet::compile([object]).is_err() {
                 SetAside::Invalid
@@ -135,85 +116,7 @@ impl PolicySelection {
         unsynced
     }
 
-    /// Selects as the releases before the first edition do.
-    fn replace_in_turn(
-        &mut self,
-        given: &PolicyOverride,
-        found: Vec<Object>,
-        of_world: PolicySource,
-        has_own: bool,
-    ) -> anyhow::Result<()> {
-        let by_named = given.has_policies().then_some(SetAside::ReplacedByAll(PolicySource::Named));
-        let by_any = by_named.or(has_own.then_some(SetAside::ReplacedByAll(of_world)));
-        for object in built_in_policies(None)? {
-            self.push(object, PolicySource::BuiltIn, by_any);
-        }
-        for object in
-            found.into_iter().filter(|object| by_named.is_none() || !given.named.contains(object))
-        {
-            self.push(object, of_world, by_named);
-        }
-        for object in given.named.iter().filter(|_| given.has_policies()) {
-            self.push(object.clone(), PolicySource::Named, None);
-        }
-        for object in &given.added {
-            self.push_instead(object.clone(), PolicySource::Named);
-        }
-
-        // Nothing shows that the policies of the repository will reach the cluster, so they remove none of its limits.
-        let mut replacing = PolicyFiles::default();
-        let mut besides = Vec::new();
-        for object in self.unsynced(given, has_own) {
-            let in_force: Vec<&Object> =
-                self.namesakes(object).map(|other| &other.object).collect();
-            if given.added.iter().any(|added| is_namesake(added, object)) {
-                let replaced = SetAside::ReplacedByNamesake(PolicySource::Named);
-                self.push(object.clone(), PolicySource::Repository, Some(replaced));
-            } else if weakening::find(&in_force, &[object]).is_empty() {
-                replacing.merge(given.repository.only(object));
-            } else {
-                besides.push(object);
-            }
-        }
-        replacing.validate().context(
-            "the policies of the repository cannot apply together; correct them, or check only the paths of this cluster",
-        )?;
-        for object in replacing.objects() {
-            self.push_instead(object.clone(), PolicySource::Repository);
-        }
-        for object in besides {
-            self.push_besides(object.clone(), PolicySource::Repository);
-        }
-        Ok(())
-    }
-
-    /// Applies everything. Only a policy that gives a reason takes the place of the built-in one of its name.
-    fn add_up(
-        &mut self,
-        edition: Edition,
-        others: Vec<(Object, PolicySource)>,
-        given: &PolicyOverride,
-        cluster_has_policy: bool,
-    ) -> anyhow::Result<()> {
-        let built_in = built_in_policies(Some(edition))?;
-        for object in &built_in {
-            self.push(object.clone(), PolicySource::BuiltIn, None);
-        }
-        for (object, source) in others {
-            self.add(object, source, &built_in)?;
-        }
-        for object in self.unsynced(given, cluster_has_policy) {
-            self.add(object.clone(), PolicySource::Repository, &built_in)?;
-        }
-        Ok(())
-    }
-
-    fn add(
-        &mut self,
-        mut object: Object,
-        source: PolicySource,
-        built_in: &[Object],
-    ) -> anyhow::Result<()> {
+    fn add(&mut self, mut object: Object, source: PolicySource) -> anyhow::Result<()> {
         // A file can be both named and among the checked ones.
         if self
             .candidates
@@ -229,6 +132,9 @@ impl PolicySelection {
             self.push(object, source, set_aside);
             return Ok(());
         }
+
+        // The built-in policies are the first candidates.
+        let built_in = built_in_policies();
         let position = built_in.iter().position(|own| is_namesake(own, &object));
         if let Some(position) = position.filter(|_| Edition::of(&object).is_some()) {
             // It stands for an enforced policy, so its Audit mode, which is for the cluster, must not open the gate.
@@ -290,33 +196,14 @@ impl PolicySelection {
         Ok(PolicySet::in_force(&objects).with_names(&real_names))
     }
 
-    /// Returns the names of the objects that were found in a cluster or a file, and that others of any name replace.
-    pub(crate) fn replaced_names(&self) -> impl Iterator<Item = &str> {
-        let is_replaced = |candidate: &&Candidate| {
-            candidate.source != PolicySource::BuiltIn
-                && matches!(
-                    candidate.set_aside,
-                    Some(SetAside::ReplacedByAll(_) | SetAside::NotInCluster)
-                )
-        };
-        self.candidates.iter().filter(is_replaced).map(Candidate::name)
-    }
-
     /// Whether a policy or an Exemption applies that is only among the checked files.
     pub(crate) fn uses_repository(&self) -> bool {
         self.applied().any(|candidate| candidate.source == PolicySource::Repository)
     }
 
     /// Says where the result differs from what the cluster or the files alone would give.
-    pub(crate) fn remarks(&self, has_cluster: bool) -> Vec<String> {
+    pub(crate) fn remarks(&self) -> Vec<String> {
         let mut remarks = Vec::new();
-        let own = self.applied().filter(|candidate| candidate.source == PolicySource::Repository);
-        let own = short_list(own.map(Candidate::name));
-        if has_cluster && !own.is_empty() && !self.adds_up {
-            remarks.push(format!(
-                "note: these of the repository apply too, because the cluster lacks them or has another version: {own}"
-            ));
-        }
         let unsynced = self
             .candidates
             .iter()

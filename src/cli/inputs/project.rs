@@ -9,7 +9,6 @@ use serde_json::Value;
 
 use super::InputArgs;
 use super::cluster::ClusterArgs;
-use super::edition::EditionArgs;
 use super::files::read_file;
 use super::live::LiveClusterArgs;
 use super::project_lookup::ProjectArgs;
@@ -45,7 +44,6 @@ pub(crate) struct Project {
     pub(crate) dir: PathBuf,
     /// The valid keys of its file, as they are written.
     pub(crate) written: serde_json::Map<String, Value>,
-    pub(crate) edition: Option<Edition>,
     /// Why the change that sets this allows more.
     pub(crate) relaxed_because: Option<String>,
     pub(crate) paths: Vec<String>,
@@ -56,7 +54,6 @@ pub(crate) struct Project {
     release: Option<String>,
     namespace: Option<String>,
     now: Option<Timestamp>,
-    pub(crate) require_world: bool,
     require_rendered: bool,
     /// The kubeconfig contexts of the fleet.
     pub(super) contexts: Vec<String>,
@@ -70,7 +67,6 @@ pub(crate) struct Project {
 pub(crate) struct Inputs<'a> {
     pub(crate) paths: Option<&'a mut Vec<String>>,
     pub(crate) policies: Option<&'a mut Vec<String>>,
-    pub(crate) edition: Option<&'a mut EditionArgs>,
     /// Receives the path of the project file, for a command that also reads it in other revisions.
     pub(crate) project_file: Option<&'a mut Option<PathBuf>>,
     /// Receives all settings of the project.
@@ -226,9 +222,6 @@ impl Project {
         if let Some(project) = inputs.project.as_deref_mut() {
             project.clone_from(self);
         }
-        if let Some(given) = inputs.edition.as_deref_mut() {
-            given.edition = given.edition.or(self.edition);
-        }
         if let Some(repository) = inputs.repository.as_deref_mut() {
             repository.project_world.clone_from(&self.world);
         }
@@ -312,8 +305,9 @@ impl Project {
             }
             "contexts" => self.contexts = strings(value)?,
             "acceptRisks" => self.accepted_risks = AcceptedRisk::read_all(value)?,
+            // There is one edition, so the key only says what the file was written for.
             "edition" => {
-                self.edition = Some(string().unwrap_or_else(|_| value.to_string()).parse()?);
+                string().unwrap_or_else(|_| value.to_string()).parse::<Edition>()?;
             }
             "relaxedBecause" => {
                 self.relaxed_because = Some(string()?).filter(|reason| !reason.trim().is_empty());
@@ -324,7 +318,10 @@ impl Project {
                 let expected = |_| format!("{value}, expected a time such as 2026-11-24T10:00:00Z");
                 self.now = Some(string()?.parse().map_err(expected)?);
             }
-            "requireWorld" => self.require_world = boolean()?,
+            // Chaos whose pods are unknown always fails.
+            "requireWorld" => {
+                boolean()?;
+            }
             "requireRendered" => self.require_rendered = boolean()?,
             _ => {
                 return Err(match nearest_key(key) {

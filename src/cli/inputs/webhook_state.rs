@@ -18,8 +18,8 @@ pub(crate) const NOT_INSTALLED: &str = "firebreak is not installed in this clust
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum DryRun {
     Denied,
-    /// The webhook denied it for another reason than its annotation, which older releases ignore.
-    DeniedWithoutPing,
+    /// The webhook denied it, but is of a release that applies no built-in policies.
+    DeniedByEarlierRelease,
     /// It passed admission.
     Admitted,
     /// The API server failed to call the webhook.
@@ -56,12 +56,12 @@ impl DryRun {
             return Self::Admitted;
         };
         let is_ours = error.contains(".firebreak.dev\"");
-        if error.contains(ping::RESPONSE) {
+        if error.contains(ping::RESPONSE) && error.contains(ping::HAS_BUILT_IN_POLICIES) {
             Self::Denied
         } else if is_ours && error.contains("failed calling webhook") {
             Self::CallFailed(CallFailure::classify(&error), error)
         } else if is_ours && error.contains("denied the request") {
-            Self::DeniedWithoutPing
+            Self::DeniedByEarlierRelease
         } else if error == format!("pods \"{DRY_RUN_NAME}\" not found") {
             Self::Admitted
         } else {
@@ -105,7 +105,7 @@ impl WebhookState {
             let error = client.create(&object, true).await.err();
             let message = error.map(|error| error.to_string());
             match DryRun::classify(message.clone()) {
-                DryRun::Denied | DryRun::DeniedWithoutPing => {
+                DryRun::Denied | DryRun::DeniedByEarlierRelease => {
                     return (Self::Responding, message.unwrap_or_default());
                 }
                 DryRun::Admitted | DryRun::CallFailed(..) => state = Self::NotResponding,

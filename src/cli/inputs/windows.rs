@@ -12,7 +12,6 @@ use super::manifest::ManifestSet;
 use super::policies::{ActivePolicies, PolicyOverride};
 use crate::admit::account_in;
 use crate::admit::windows::closed_windows;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::guard::policy::{ClosedWindow, PolicySet, Starter, possibly_closed_windows};
 use crate::model::inventory::Inventory;
@@ -21,11 +20,10 @@ use crate::run::sanctioned::CompiledExperiment;
 /// Arguments that select the policies and the cluster to evaluate against.
 #[derive(Debug, Clone, Args)]
 pub(crate) struct ClusterPolicyArgs {
-    /// Files or directories with policies to use instead of those in the world or live cluster
+    /// Files or directories with policies to apply besides those of the cluster and the
+    /// built-in ones
     #[arg(long)]
     policy: Vec<String>,
-    #[command(flatten)]
-    edition: EditionArgs,
     #[command(flatten)]
     target: ClusterArgs,
 }
@@ -56,7 +54,6 @@ impl HasInputs for ClusterPolicyArgs {
         Inputs {
             cluster: Some(&mut self.target),
             policies: Some(&mut self.policy),
-            edition: Some(&mut self.edition),
             cluster_is_optional: true,
             ..Inputs::default()
         }
@@ -87,11 +84,11 @@ impl ClusterPolicyArgs {
     /// Fails if an input is unreadable or invalid. Continuing without a policy would make
     /// everything look permitted.
     pub(crate) fn read(&self, manifests: &mut ManifestSet) -> anyhow::Result<ClusterPolicies> {
-        let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
+        let overrides = PolicyOverride::read(&self.policy)?;
         let (inventory, permitted) = self.target.read_with(manifests, overrides.read_options())?;
         let policies = ActivePolicies::choose(&overrides, permitted)?.set;
         if let Some(broken) = policies.broken().first() {
-            bail!("failed to load policies, specify them with --policy: {broken}");
+            bail!("failed to load the policies: {broken}");
         }
         Ok(ClusterPolicies { inventory, policies })
     }

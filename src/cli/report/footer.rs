@@ -3,7 +3,7 @@
 use std::io::{self, Write};
 
 use super::NotJudged;
-use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
+use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::terminal::style::Paint;
 
 /// Returns the line that lists the findings which a base revision has too, if there are any.
@@ -50,20 +50,6 @@ pub(crate) fn write_skipped(
         writeln!(out, "{}", Paint::failure(&failure.to_string()))?;
     }
     Ok(())
-}
-
-/// Formats the names and origin of the policies that were used.
-#[must_use]
-pub(crate) fn policies_line(names: &[String], origin: PolicyOrigin) -> String {
-    let origin = match origin {
-        PolicyOrigin::Given => "given",
-        PolicyOrigin::World => "from the cluster",
-        PolicyOrigin::Shipped => "built-in default, because none was given",
-    };
-    match names {
-        [] => "policies: unknown".to_owned(),
-        _ => format!("policies: {} ({origin})", names.join(", ")),
-    }
 }
 
 /// Lists the kinds that were not judged, one line per reason.

@@ -71,7 +71,7 @@ mod tests {
             ("enable runs with `kubectl label namespace shop a=b`, which", true),
             ("#   firebreak run shop/drill --wait", true),
             ("see `firebreak denials --audit --context`", true),
-            ("see `firebreak init policy --context --edition 2027`", true),
+            ("see `firebreak init policy --context`", true),
             ("  kubectl --context prod get pods", false),
             ("`firebreak exempt FILE --context=prod` prints one", false),
             ("`firebreak explain NoBackup` says more", false),

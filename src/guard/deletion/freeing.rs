@@ -80,7 +80,7 @@ fn violation(
     now: Timestamp,
 ) -> Option<Violation> {
     let confirmation = Confirmation::of_volume(volume);
-    let lapse = confirmation.lapse(request, rule.max_confirmation_age.map(|age| age.0), now);
+    let lapse = confirmation.lapse(request, Some(rule.max_confirmation_age.0), now);
     let (limit, message) = if !confirmation.is_given {
         (REQUIRE, "the loss is not confirmed")
     } else if let Some(lapse) = &lapse {

@@ -239,8 +239,8 @@ impl Case<'_> {
 
     /// Says why a confirmation that was given no longer counts. In manifests it has no time.
     fn lapse(self, confirmation: &Confirmation, rule: &DeletionsSpec) -> Option<String> {
-        let limit = if self.has_cluster { rule.max_confirmation_age } else { None };
-        confirmation.lapse(self.request, limit.map(|limit| limit.0), self.now)
+        let limit = self.has_cluster.then_some(rule.max_confirmation_age.0);
+        confirmation.lapse(self.request, limit, self.now)
     }
 
     fn describe_backup(self, loss: &DataLoss<'_>) -> String {

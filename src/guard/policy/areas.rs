@@ -8,7 +8,10 @@ impl Policy {
     /// Returns how it treats every violation in an area, unless it leaves some alone.
     pub(crate) fn enforcement_in(&self, area: Area) -> Option<Enforcement> {
         match area {
-            _ if self.is_conditional() => None,
+            Area::Chaos if self.is_conditional() => None,
+            Area::Maintenance if self.is_conditional() && self.judges_maintenance_as_chaos() => {
+                None
+            }
             Area::Chaos => self.limits_databases().then_some(self.enforcement),
             Area::Maintenance => self.guards_maintenance().then_some(self.enforcement),
             Area::Data => self.deletions.map(|_| self.deletion_enforcement()),

@@ -61,7 +61,8 @@ pub struct Policy {
     pub(super) rules: Arc<CompiledRules>,
     /// Empty unless its own enforcement, or else that of the policy, is `Deny`.
     pub(super) teams: TeamsSpec,
-    pub(super) drains: DrainsSpec,
+    /// Unset if the policy has no say in maintenance.
+    pub(super) drains: Option<DrainsSpec>,
     pub(super) deletions: Option<DeletionsSpec>,
     pub(super) harmful_updates: Strictness,
     /// Whether it has `deletions`, and says nothing else about what it protects.
@@ -119,8 +120,8 @@ impl PolicySet {
         if errors.is_empty() { Ok(set) } else { Err(errors) }
     }
 
-    /// Compiles the policies and exemptions that already exist in a cluster, where an invalid one
-    /// can no longer be rejected. All chaos is denied while a policy is invalid. An invalid
+    /// Compiles exactly these policies and exemptions, where an invalid one can no longer be rejected.
+    /// [`Self::of_cluster`] adds the built-in ones. All chaos is denied while a policy is invalid. An invalid
     /// exemption lifts nothing.
     pub fn in_force<'a>(objects: impl IntoIterator<Item = &'a Object>) -> Self {
         let (set, mut broken) = Self::compile_all(&mut objects.into_iter());
@@ -334,16 +335,14 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
     let mut errors = validate_limits(&field.get("limits"), &spec.limits);
     let rules = CompiledRules::compile(&spec);
     let teams = super::teams::compile(object, &spec, &mut errors);
-    super::deletions::validate(object, &spec, &mut errors);
-    let harmful_updates = super::updates::compile(object, &spec, &mut errors);
+    let harmful_updates = super::updates::compile(&spec);
     if spec.limits.require_recognition && spec.protects.databases.is_some() {
         let accepted = "a policy without protects.databases, which selects only what is recognized";
         errors.push(field.get("limits").get("requireRecognition").unreadable(accepted));
     }
 
     let databases = spec.protects.databases;
-    let protects =
-        ProtectedSelector::compile(&field.get("protects"), databases, spec.edition.is_some());
+    let protects = ProtectedSelector::compile(&field.get("protects"), databases);
     let windows = spec.windows;
     let windows = windows.map(|it| PolicyWindows::compile(&field.get("windows"), it));
     let (protects, windows, rules) = match (protects, windows.transpose(), rules) {
@@ -354,6 +353,9 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
             return Err(errors);
         }
     };
+
+    let limits_databases = spec.limits.database.is_some() || spec.limits.protected;
+    let drains = spec.drains.or_else(|| limits_databases.then(DrainsSpec::default));
 
     let policy = Policy {
         name: object.reference().name.clone(),
@@ -367,7 +369,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         window_time: WindowTime::Now,
         rules: Arc::new(rules),
         teams,
-        drains: spec.drains.unwrap_or_default(),
+        drains,
         deletions: spec.deletions,
         harmful_updates,
         has_only_deletions: spec.deletions.is_some() && super::deletions::is_alone_in(object),

@@ -6,26 +6,13 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::{Enforcement, Policy, PolicySet, Violation};
-use crate::api::policy::BlastRadiusPolicySpec;
 use crate::api::policy::deletions::DeletionsSpec;
-use crate::base::object::{Object, ObjectRef, Unreadable};
+use crate::base::object::{Object, ObjectRef};
 use crate::base::request::User;
 use crate::model::assessment::DEFAULT_BACKUP_MAX_AGE;
 use crate::model::inventory::{Group, Inventory};
 
-pub(super) fn validate(
-    object: &Object,
-    spec: &BlastRadiusPolicySpec,
-    errors: &mut Vec<Unreadable>,
-) {
-    if spec.deletions.is_some() && !spec.match_conditions.is_empty() {
-        let accepted =
-            "no match conditions in a policy with spec.deletions, because they describe chaos";
-        errors.push(object.spec().get("matchConditions").unreadable(accepted));
-    }
-}
-
-/// Whether a policy restricts nothing but deletions. The API server fills in defaults, which restrict nothing.
+/// Whether a policy restricts nothing but deletions. A stored policy may have empty sections, which restrict nothing.
 pub(super) fn is_alone_in(policy: &Object) -> bool {
     fn is_empty(value: &Value) -> bool {
         match value {
@@ -47,6 +34,10 @@ impl DeletionsSpec {
 }
 
 impl Policy {
+    pub(crate) fn keeps_volumes(&self) -> bool {
+        self.deletions.is_some_and(|rule| rule.keep_volumes)
+    }
+
     /// Returns the action to take on a violation of `spec.deletions`.
     pub(crate) fn deletion_enforcement(&self) -> Enforcement {
         self.deletions.and_then(|rule| rule.enforcement).map_or(self.enforcement, Into::into)

@@ -2,7 +2,7 @@
 //! the verdict, so that every drain can finish.
 
 use super::{
-    Enforcement, Maintenance, PolicyCase, PolicySet, Reason, Violation, applicable_policies,
+    Enforcement, Maintenance, Policy, PolicyCase, PolicySet, Reason, Violation, applicable_policies,
 };
 use crate::api::policy::Strictness;
 use crate::api::reason_traits::Resolution;
@@ -28,7 +28,7 @@ impl PolicySet {
     /// controllers delete pods and never evict them.
     pub(crate) fn judges_autoscaler(&self, request: &Request, inventory: &Inventory) -> bool {
         request.subresource == "eviction"
-            && self.policies().iter().any(|policy| policy.drains.judge_autoscalers)
+            && self.policies().iter().any(Policy::judges_autoscalers)
             && is_autoscaler(&request.user, inventory.referenced_objects())
     }
 }
@@ -57,7 +57,7 @@ pub(super) fn resolve(
     let applicable =
         || policies.policies().iter().filter(|policy| names.contains(&policy.name.as_str()));
     if is_autoscaler(&request.user, case.inventory.referenced_objects()) {
-        let judging = applicable().filter(|policy| policy.drains.judge_autoscalers);
+        let judging = applicable().filter(|policy| policy.judges_autoscalers());
         let Some(strictest) = judging.map(|policy| policy.enforcement).max() else {
             return violations.clear();
         };
@@ -66,7 +66,8 @@ pub(super) fn resolve(
         }
     }
     let holding = applicable().find(|policy| {
-        policy.drains.when_stuck == Strictness::Deny && policy.enforcement == Enforcement::Deny
+        policy.drains.is_some_and(|drains| drains.when_stuck == Strictness::Deny)
+            && policy.enforcement == Enforcement::Deny
     });
     // What cannot be read would hold an eviction for good. The state of the pods still counts.
     let is_unread =

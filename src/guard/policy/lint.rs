@@ -1,29 +1,12 @@
 //! Finds mistakes in valid policies and exemptions: a policy that selects nothing, and an exemption
 //! that names a policy or reason that does not exist.
 
-use std::sync::LazyLock;
-
 use super::spelling::{did_you_mean, nearest};
 use super::{Policy, PolicySet};
 use crate::api::policy::permit;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::Object;
-use crate::base::yaml;
 use crate::model::inventory::Inventory;
-
-/// The built-in policies, as YAML.
-pub(crate) const BUILT_IN_POLICIES: &str = include_str!("../../../policies/default.yaml");
-
-impl PolicySet {
-    pub(crate) fn built_in() -> &'static Self {
-        static BUILT_IN: LazyLock<PolicySet> = LazyLock::new(|| {
-            let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX).into_iter();
-            let objects = documents.filter_map(|it| Object::new(it.ok()?.value).ok());
-            PolicySet::in_force(&objects.collect::<Vec<_>>())
-        });
-        &BUILT_IN
-    }
-}
 
 /// A likely mistake in a policy or exemption.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -59,8 +42,8 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     lints
 }
 
-/// Returns a lint if the policy selects nothing. The built-in policies, which `init policy` drafts
-/// under other names, are meant for any cluster, with or without the namespaces and databases that they name.
+/// Returns a lint if the policy selects nothing. The built-in policies, which `init policy` drafts,
+/// are meant for any cluster, with or without the namespaces and databases that they name.
 fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
     let (field, problem) = policy.protects.unmatched(inventory)?;
     let is_same = |built_in: &Policy| {
@@ -231,11 +214,10 @@ mod tests {
 
     #[test]
     fn built_in_policies_are_not_reported() {
-        let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX);
-        assert_eq!(documents.len(), 3);
-        for document in documents {
-            let policy = object(document.unwrap().value);
-            assert_eq!(messages(&policy, &PolicySet::default(), &shop()), [""; 0]);
+        let policies = super::super::built_in_policies();
+        assert_eq!(policies.len(), 2);
+        for policy in policies {
+            assert_eq!(messages(policy, &PolicySet::default(), &shop()), [""; 0]);
         }
     }
 

@@ -25,15 +25,22 @@ pub(crate) struct Maintenance<'a> {
 impl Policy {
     /// Whether the limits, windows and rules that it has for chaos also bind maintenance.
     pub(crate) fn judges_maintenance_as_chaos(&self) -> bool {
-        self.drains.judge_as == JudgeAs::Chaos && !self.has_only_deletions
+        self.drains.is_some_and(|drains| drains.judge_as == JudgeAs::Chaos)
     }
 
     /// Whether it objects to the removal of a member that a database cannot spare.
     pub(crate) fn guards_maintenance(&self) -> bool {
-        self.drains.judge_as == JudgeAs::Maintenance || self.limits_databases()
+        if self.judges_maintenance_as_chaos() {
+            return self.limits_databases();
+        }
+        self.drains.is_some()
     }
 
-    /// Whether it applies only to the requests that meet its match conditions.
+    pub(super) fn judges_autoscalers(&self) -> bool {
+        self.drains.is_some_and(|drains| drains.judge_autoscalers)
+    }
+
+    /// Whether it applies only to the chaos that meets its match conditions.
     pub(crate) fn is_conditional(&self) -> bool {
         self.rules.has_conditions()
     }
@@ -81,21 +88,27 @@ impl<'a> Maintenance<'a> {
             .any(|impact| impact.group == self.group && impact.lost as usize > self.members.len())
     }
 
-    /// Returns the violations of one policy. `as_chaos` evaluates all that the policy has.
-    pub(super) fn violations(
+    /// Returns the violations of a policy that asks only whether the database keeps serving and keeps its data.
+    fn violations(self, context: &LimitContext<'_>) -> Vec<Violation> {
+        if context.policy.drains.is_none() || !context.has(self.group) {
+            return Vec::new();
+        }
+        self.erasure(context).or_else(|| self.interruption(context)).into_iter().collect()
+    }
+
+    /// Returns the violations of a policy with `judgeAs: Chaos`, given all that its limits and rules have `found`.
+    pub(super) fn violations_as_chaos(
         self,
         context: &LimitContext<'_>,
-        as_chaos: impl FnOnce() -> Vec<Violation>,
+        mut found: Vec<Violation>,
     ) -> Vec<Violation> {
-        if context.policy.drains.judge_as == JudgeAs::Chaos {
-            let mut found = as_chaos();
-            found.retain(|violation| !self.comes_from_archive(violation));
-            if found.is_empty() || !self.is_repair() && !self.is_awaited() {
-                return found;
-            }
+        found.retain(|violation| !self.comes_from_archive(violation));
+
+        // The limits for chaos must not hold up a repair.
+        if !found.is_empty() && (self.is_repair() || self.is_awaited()) {
+            return self.violations(context);
         }
-        let found = self.erasure(context).or_else(|| self.interruption(context));
-        found.filter(|_| context.has(self.group)).into_iter().collect()
+        found
     }
 
     /// Whether a failing log archive causes a violation by a standby, which archives nothing.
@@ -187,12 +200,21 @@ pub(crate) fn is_taint(case: &PolicyCase<'_>) -> bool {
     !case.experiment.declared && case.request.target.kind == "Node"
 }
 
-/// Returns the violations of a taint, if a policy judges that as maintenance. It evicts all of its pods at once.
-pub(super) fn taint_violations(context: &LimitContext<'_>) -> Option<Vec<Violation>> {
-    let case = context.case;
-    if context.policy.drains.judge_as != JudgeAs::Maintenance || !is_taint(case) {
+/// Returns the violations of a request, if the policy judges it as maintenance. Its limits, windows, rules and match
+/// conditions then play no part.
+pub(super) fn violations(context: &LimitContext<'_>) -> Option<Vec<Violation>> {
+    if context.policy.judges_maintenance_as_chaos() {
         return None;
     }
+    if let Some(removal) = Maintenance::of(context.policies(), context.case) {
+        return Some(removal.violations(context));
+    }
+    is_taint(context.case).then(|| taint_violations(context))
+}
+
+/// Returns the violations of a taint, which evicts all of its pods at once.
+fn taint_violations(context: &LimitContext<'_>) -> Vec<Violation> {
+    let case = context.case;
     let mut violations = Vec::new();
     for impact in &case.blast.impacts {
         let Some(database) =
@@ -204,10 +226,10 @@ pub(super) fn taint_violations(context: &LimitContext<'_>) -> Option<Vec<Violati
         let members: Vec<PodId> = database.health().members_up().filter(is_evicted).collect();
         if !members.is_empty() {
             let removal = Maintenance { case, database, group: impact.group, members: &members };
-            violations.extend(removal.violations(context, Vec::new));
+            violations.extend(removal.violations(context));
         }
     }
-    Some(violations)
+    violations
 }
 
 /// Returns the reason and the message for the removal of these members.

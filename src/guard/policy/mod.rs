@@ -5,6 +5,7 @@ mod spelling;
 mod structure;
 mod read;
 mod compile;
+mod built_in;
 mod protects;
 mod account;
 mod windows;
@@ -44,6 +45,8 @@ mod closed_windows;
 mod fixture;
 
 pub use crate::api::reason::Reason;
+pub(crate) use built_in::{BASELINE, built_in_policy, with_built_in};
+pub use built_in::{BUILT_IN_POLICIES, built_in_policies};
 pub(crate) use closed_windows::{ClosedWindow, Requester, closed_windows};
 pub(crate) use closed_windows::{Starter, closed_for, possibly_closed_windows};
 pub use compile::PolicySet;
@@ -54,7 +57,7 @@ pub(crate) use exemption::Exemption;
 pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
 pub(crate) use freshness::BackupProblem;
 pub(crate) use limits::caveats;
-pub(crate) use lint::{BUILT_IN_POLICIES, lint};
+pub(crate) use lint::lint;
 pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
 pub(crate) use overrides::command as override_command;
 pub(crate) use profile::{profile_errors, profile_state};
@@ -120,7 +123,7 @@ pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
 }
 
 /// Returns the names of the policies that apply to a case: they protect something it can reach, and
-/// none of their match conditions is false.
+/// judge it as maintenance or have no match condition that is false.
 #[must_use]
 pub(crate) fn applicable_policies<'p>(
     policies: &'p PolicySet,
@@ -131,7 +134,8 @@ pub(crate) fn applicable_policies<'p>(
     let applies = |policy: &&Policy| {
         let context = LimitContext::new(policy, &common);
         let mut trial = RuleEvaluator::new(&policy.rules, &facts);
-        context.applies() && trial.conditions(&context).is_some()
+        context.applies()
+            && (maintenance::violations(&context).is_some() || trial.conditions(&context).is_some())
     };
     let applicable = policies.policies().iter().filter(applies);
     applicable.map(|policy| policy.name.as_str()).collect()
@@ -157,30 +161,34 @@ pub(crate) fn policy_excluding_user<'p>(
     names.find(|name| applicable.contains(name))
 }
 
-/// Appends the violations of a policy that protects something in reach, unless one of its match
-/// conditions is false.
+/// Appends the violations of a policy that protects something in reach. Chaos has none if a match
+/// condition is false.
 fn evaluate_policy(
     context: &LimitContext<'_>,
     facts: &RuleInputs<'_>,
     violations: &mut Vec<Violation>,
 ) {
+    if let Some(of_maintenance) = maintenance::violations(context) {
+        violations.extend(of_maintenance);
+        return;
+    }
+
     let mut trial = RuleEvaluator::new(&context.policy.rules, facts);
     let Some(failed) = trial.conditions(context) else {
         return;
     };
     violations.extend(failed);
-    let as_chaos = || {
-        let mut found: Vec<Violation> = (context.policy.active_limits.iter())
-            .flat_map(|limit| (limit.check)(context))
-            .map(|violation| tool_remedy::adapt(context, violation))
-            .collect();
-        found.extend(trial.rules(context));
-        found
-    };
-    violations.extend(match Maintenance::of(context.policies(), context.case) {
-        Some(maintenance) => maintenance.violations(context, as_chaos),
-        None => maintenance::taint_violations(context).unwrap_or_else(as_chaos),
-    });
+
+    let mut found: Vec<Violation> = (context.policy.active_limits.iter())
+        .flat_map(|limit| (limit.check)(context))
+        .map(|violation| tool_remedy::adapt(context, violation))
+        .collect();
+    found.extend(trial.rules(context));
+
+    if let Some(removal) = Maintenance::of(context.policies(), context.case) {
+        found = removal.violations_as_chaos(context, found);
+    }
+    violations.extend(found);
 }
 
 /// Appends the violations of a policy that protects no pod in reach, but databases that depend on them.

@@ -24,14 +24,12 @@ pub(crate) struct ProtectedSelector {
 }
 
 impl ProtectedSelector {
-    /// Unless `prefers_engines` is set, a name such as `postgresql`, which is also an operator's kind, selects only that kind.
     pub(super) fn compile(
         field: &Field<'_>,
         databases: Option<Vec<String>>,
-        prefers_engines: bool,
     ) -> Result<Self, Vec<Unreadable>> {
         let kinds = field.get("databases").items().unwrap_or_default();
-        let is_engine = |name: &str| prefers_engines && by_image(name) == Some(name);
+        let is_engine = |name: &str| by_image(name) == Some(name);
         let engines = databases.iter().flatten().filter(|name| is_engine(name)).cloned().collect();
         let others = kinds.iter().filter(|kind| !kind.required_string().is_ok_and(is_engine));
         let mut errors: Vec<_> = others.filter_map(|kind| validate_kind(kind).err()).collect();
@@ -171,9 +169,7 @@ impl ProtectedSelector {
         let Some(own) = own.or_else(|| ephemeral_engine(inventory, group)) else {
             return false;
         };
-        // Zalando's kind `postgresql` is also an engine, and stands only for that kind.
-        let is_engine = |name: &str| own == name && families().all(|it| it.kind != name);
-        let named = |kind: &String| kind == "*" || group.has_kind(kind) || is_engine(kind);
+        let named = |kind: &String| kind == "*" || group.has_kind(kind) || own == kind;
         let is_variant = |engine: &String| {
             let rest = own.strip_prefix(engine.as_str());
             rest.is_some_and(|rest| rest.is_empty() || rest.starts_with('-'))
@@ -187,10 +183,7 @@ impl ProtectedSelector {
             (None, _) => true,
             (Some(_), None) => false,
             (Some(own), Some(_)) if own.iter().any(|kind| kind == "*") => true,
-            (Some(own), Some(kinds)) => {
-                kinds.iter().all(|kind| own.contains(kind))
-                    && other.engines.iter().all(|engine| self.engines.contains(engine))
-            }
+            (Some(own), Some(kinds)) => kinds.iter().all(|kind| own.contains(kind)),
         };
         has_kinds
             && implies(&other.namespaces, &self.namespaces)

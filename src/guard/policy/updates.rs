@@ -2,23 +2,23 @@
 
 use super::{Enforcement, Policy, PolicySet};
 use crate::api::policy::{BlastRadiusPolicySpec, Strictness};
-use crate::base::object::{Object, Unreadable};
 use crate::model::inventory::{Group, Inventory};
 
 /// The limit that its violations name.
 pub(crate) const UPDATES_LIMIT: &str = "updates";
 
-pub(super) fn compile(
-    object: &Object,
-    spec: &BlastRadiusPolicySpec,
-    errors: &mut Vec<Unreadable>,
-) -> Strictness {
-    let when_harmful = spec.updates.and_then(|updates| updates.when_harmful);
-    if when_harmful == Some(Strictness::Deny) && !spec.match_conditions.is_empty() {
-        let accepted = "no match conditions in a policy that denies harmful updates, because they describe chaos";
-        errors.push(object.spec().get("matchConditions").unreadable(accepted));
+pub(super) fn compile(spec: &BlastRadiusPolicySpec) -> Strictness {
+    match spec.updates {
+        Some(updates) => updates.when_harmful.unwrap_or(Strictness::Deny),
+        None => Strictness::Warn,
     }
-    when_harmful.unwrap_or_default()
+}
+
+impl Policy {
+    /// Whether a harmful update violates it, in whichever mode it is.
+    pub(crate) fn guards_updates(&self) -> bool {
+        self.harmful_updates == Strictness::Deny
+    }
 }
 
 impl PolicySet {
@@ -28,9 +28,7 @@ impl PolicySet {
 
     pub(crate) fn denying_harmful_updates(&self) -> Option<&Policy> {
         let mut policies = self.policies().iter();
-        policies.find(|policy| {
-            policy.harmful_updates == Strictness::Deny && policy.enforcement == Enforcement::Deny
-        })
+        policies.find(|policy| policy.guards_updates() && policy.enforcement == Enforcement::Deny)
     }
 
     /// Returns the name of each policy that protects a database, with the action that it takes on a harmful update.
@@ -39,9 +37,8 @@ impl PolicySet {
         group: &'p Group,
         inventory: &'p Inventory,
     ) -> impl Iterator<Item = (&'p str, Enforcement)> {
-        let protecting = self.policies().iter().filter(|policy| {
-            !policy.is_conditional() && policy.protects.covers(group, &[], inventory)
-        });
+        let protecting =
+            self.policies().iter().filter(|policy| policy.protects.covers(group, &[], inventory));
         protecting.filter_map(|policy| {
             let action = match (policy.harmful_updates, policy.enforcement) {
                 (Strictness::Deny, enforcement) => enforcement,

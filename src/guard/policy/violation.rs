@@ -98,6 +98,17 @@ impl Violation {
         [Reason::DeletionWithoutBackup, Reason::DeletionUnconfirmed].contains(&self.reason)
     }
 
+    /// Whether the request would destroy the data of a database, or let it be overwritten.
+    pub(crate) fn destroys_data(&self) -> bool {
+        let of_updates = [
+            Reason::DatabaseRemoved,
+            Reason::EmptySuccessor,
+            Reason::VolumeShared,
+            Reason::BackupArchiveShared,
+        ];
+        self.is_about_deletion() || of_updates.contains(&self.reason)
+    }
+
     /// Returns the machine-readable reason, which is the rule's custom reason if it has one.
     #[must_use]
     pub fn reason_name(&self) -> &str {

@@ -74,16 +74,10 @@ impl<'o> Terms<'o> {
     fn parts(&self) -> Vec<String> {
         let limits = self.spec["limits"].as_object().into_iter().flat_map(|limits| limits.keys());
         let rules = entries(&self.spec["rules"]).iter().filter_map(|rule| rule["name"].as_str());
-        let drains = &self.spec["drains"];
         let teams = &self.policy.teams;
         let others = [
             ("windows", true),
-            (
-                "drains",
-                drains["judgeAs"] == "Maintenance"
-                    || drains["judgeAutoscalers"] == true
-                    || drains["whenStuck"] == "Deny",
-            ),
+            ("drains", true),
             ("suspectedChaos", self.spec["suspectedChaos"] != "Audit"),
             ("onBreach", self.spec["onBreach"] == "Abort" && self.spec["enforcement"] == "Deny"),
             ("teams", teams.isolate || teams.require_consent || !teams.second_person.is_empty()),
@@ -208,14 +202,13 @@ impl<'o> Comparison<'o> {
         let mut changes = Vec::new();
         if !new.policy.protects.includes(&old.policy.protects) {
             let [from, to] = [old, new].map(|terms| quote(&terms.spec["protects"]));
-            changes.push(if old.spec["protects"] == new.spec["protects"] {
-                "it narrows protects, whose names of engines need the edition".to_owned()
-            } else {
-                format!("it narrows or changes protects, from {from} to {to}")
-            });
+            changes.push(format!("it narrows or changes protects, from {from} to {to}"));
         }
-        for added in new.conditions().filter(|own| old.conditions().all(|given| given != *own)) {
-            changes.push(format!("it now applies only if {}", quote(added)));
+        if depends_on_conditions(new, part) {
+            for added in new.conditions().filter(|own| old.conditions().all(|given| given != *own))
+            {
+                changes.push(format!("it now applies only if {}", quote(added)));
+            }
         }
         if part == KEEP_VOLUMES {
             if new.at(part) != true {
@@ -318,12 +311,23 @@ impl<'o> Comparison<'o> {
     }
 }
 
+/// Whether a policy's match conditions limit the requests to which a part applies.
+fn depends_on_conditions(terms: &Terms<'_>, part: &str) -> bool {
+    match part {
+        "deletions" | "updates" | KEEP_VOLUMES => false,
+        "drains" => terms.policy.judges_maintenance_as_chaos(),
+        _ => true,
+    }
+}
+
 /// Whether `drains` decides what a part means for evictions.
 fn binds_evictions(terms: &Terms<'_>, part: &str) -> bool {
     match part {
         "deletions" | "updates" | "teams" | "onBreach" | "suspectedChaos" => false,
+        // These say whether maintenance may take the primary.
+        "limits.database" | "limits.protected" => true,
         // Every policy has this part, also one that is only about deletions.
-        "limits.effects" => !entries(terms.at(part)).iter().any(|effect| effect == "Down"),
-        _ => true,
+        "limits.effects" if entries(terms.at(part)).iter().any(|effect| effect == "Down") => false,
+        _ => terms.policy.judges_maintenance_as_chaos(),
     }
 }

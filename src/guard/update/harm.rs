@@ -13,8 +13,8 @@ pub(crate) struct Harm {
     /// How to reach the same goal without it.
     pub(super) safe_way: String,
     pub(super) way_past: WayPast,
-    /// Whether `check --strict` denies it without any policy.
-    pub(super) fails_strict_gate: bool,
+    /// Whether `check --base` denies it, whatever the policies say.
+    pub(super) always_fails_gate: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -46,7 +46,7 @@ impl Harm {
             effect,
             safe_way,
             way_past: WayPast::Reason,
-            fails_strict_gate: false,
+            always_fails_gate: false,
         }
     }
 
@@ -69,7 +69,7 @@ impl Harm {
             format!("{what} its {engine} database"),
             "the server would start without its data, so keep its claim and its paths, or copy the data first",
         );
-        Self { fails_strict_gate: true, ..harm }
+        Self { always_fails_gate: true, ..harm }
     }
 
     pub(super) fn to(self, database: GroupId) -> Self {

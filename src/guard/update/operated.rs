@@ -157,7 +157,7 @@ fn of_unit(
         // The operator drains a shard that is removed. If none of them stays, it has nowhere to put the data.
         let is_replaced = after.units().all(|new| before.unit(&new.group.unit).is_none());
         let harm =
-            Harm { fails_strict_gate: false, ..Harm::lost_volume("gives other claims to", engine) };
+            Harm { always_fails_gate: false, ..Harm::lost_volume("gives other claims to", engine) };
         return (is_replaced && after.units().next().is_some()).then_some(harm);
     };
     let is_stopped = |database: Assessment<'_>| database.is_paused() || database.group.size == 0;
@@ -214,7 +214,7 @@ fn of_volume(
     } else {
         return None;
     };
-    Some(Harm { fails_strict_gate: false, ..Harm::lost_volume(what, affected.database.engine()) })
+    Some(Harm { always_fails_gate: false, ..Harm::lost_volume(what, affected.database.engine()) })
 }
 
 fn of_backups(before: &Part, after: &Part, operator: &DatabaseOperator) -> Option<Harm> {

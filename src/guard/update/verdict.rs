@@ -23,8 +23,8 @@ use crate::operators::DatabaseOperator;
 pub(crate) enum Author {
     /// The sender of a request. Only the databases that a policy protects count.
     Sender,
-    /// A commit, whose harms are reported without a policy too. `strict` is how those count that `--strict` denies.
-    Commit { strict: Enforcement },
+    /// A commit, whose harms are reported without a policy too.
+    Commit,
 }
 
 /// The inputs of a verdict on harms.
@@ -82,7 +82,7 @@ impl<'a> Case<'a> {
 
     fn sentence(self, harm: &Harm) -> String {
         let subject = match (self.author, self.request.operation) {
-            (Author::Commit { .. }, _) => "the commit",
+            (Author::Commit, _) => "the commit",
             (Author::Sender, Operation::Update) => "the update",
             (Author::Sender, Operation::Create | Operation::Delete | Operation::Connect) => "this",
         };
@@ -106,8 +106,8 @@ impl<'a> Case<'a> {
         let group = id.map(|id| inventory.group(id));
         let mut rules: Vec<(&str, Enforcement)> =
             group.iter().flat_map(|group| self.policies.update_rules(group, &inventory)).collect();
-        if let Author::Commit { strict } = self.author {
-            let least = if harm.fails_strict_gate { strict } else { Enforcement::Warn };
+        if self.author == Author::Commit {
+            let least = if harm.always_fails_gate { Enforcement::Deny } else { Enforcement::Warn };
             if rules.iter().all(|(_, enforcement)| *enforcement <= least) {
                 rules = vec![("", least)];
             }
@@ -179,7 +179,7 @@ impl<'a> Case<'a> {
         let needs_confirmation = |weighed: &Weighed<'_>| {
             let is_open = match self.author {
                 Author::Sender => weighed.enforcement() == Some(Enforcement::Deny),
-                Author::Commit { .. } => weighed.enforcement().is_some(),
+                Author::Commit => weighed.enforcement().is_some(),
             };
             is_open && matches!(weighed.harm.weight, Weight::Surprise(_))
         };

@@ -70,7 +70,7 @@ impl Upgrade<'_> {
         if facts.has_major_versions()
             && let Some(harm) = self.of_major(engine)
         {
-            return Some(Harm { fails_strict_gate: true, ..harm });
+            return Some(Harm { always_fails_gate: true, ..harm });
         }
         let (from, to) = self.from.zip(self.to)?;
         // A tag without a minor version is the latest of its major one, which may be any.

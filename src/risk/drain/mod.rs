@@ -28,8 +28,6 @@ pub(crate) struct Drains<'i> {
     scheduler: Scheduler<'i>,
     budgets: Budgets<'i>,
     guard: Guard<'i>,
-    /// Whether even what no wait can prevent needs an accepted risk.
-    forbids_downtime: bool,
     now: Timestamp,
 }
 
@@ -71,8 +69,6 @@ pub(crate) struct Outage {
     pub(crate) is_bare: bool,
     /// Whether it is a proxy, without which the clients of a database cannot connect.
     pub(crate) is_proxy: bool,
-    /// Whether it is a database whose downtime has not been accepted as a risk.
-    pub(crate) is_unaccepted: bool,
 }
 
 impl Outage {
@@ -104,18 +100,12 @@ impl DrainCheck {
 }
 
 impl<'i> Drains<'i> {
-    pub(crate) fn new(
-        inventory: &'i Inventory,
-        policies: &'i PolicySet,
-        forbids_downtime: bool,
-        now: Timestamp,
-    ) -> Self {
+    pub(crate) fn new(inventory: &'i Inventory, policies: &'i PolicySet, now: Timestamp) -> Self {
         Self {
             inventory,
             scheduler: Scheduler::for_drains(inventory),
             budgets: Budgets::of(inventory),
             guard: Guard::new(inventory, policies, now),
-            forbids_downtime,
             now,
         }
     }
@@ -218,7 +208,7 @@ impl<'i> Drains<'i> {
             database.and_then(Assessment::switchover_warning),
         ];
         check.notes.extend(notes.iter().flatten().map(|note| format!("{}: {note}", subject.group)));
-        if !self.check_outage(subject, pods, moves, purpose, check) {
+        if !self.check_outage(subject, pods, moves, check) {
             return;
         }
         let primary = subject.primaries().iter().find(|primary| pods.contains(primary));
@@ -266,9 +256,7 @@ impl<'i> Drains<'i> {
             }
             outage.is_proxy = true;
             outage.extent = format!("{}, so the clients of {group} lose it", outage.extent);
-            if self.forbids_downtime
-                && !acceptance::is_accepted(inventory, *database, reason, self.now)
-            {
+            if !acceptance::is_accepted(inventory, *database, reason, self.now) {
                 let message = format!(
                     "{workload} {}; give it a pod on another node first, or accept the downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
                     outage.extent,
@@ -288,13 +276,7 @@ impl<'i> Drains<'i> {
             let extent =
                 "is deleted for good, because it has no controller; the drain needs --force"
                     .to_owned();
-            return Some(Outage {
-                group: id,
-                extent,
-                is_bare: true,
-                is_proxy: false,
-                is_unaccepted: false,
-            });
+            return Some(Outage { group: id, extent, is_bare: true, is_proxy: false });
         }
         let takes_all = super::healthy(&group.members, inventory).len() == pods.len();
         (takes_all && !is_instance_manager(first) && !self.budgets.keeps_one_of(pods)).then(|| {
@@ -303,7 +285,7 @@ impl<'i> Drains<'i> {
             } else {
                 self.extent(pods, moves)
             };
-            Outage { group: id, extent, is_bare: false, is_proxy: false, is_unaccepted: false }
+            Outage { group: id, extent, is_bare: false, is_proxy: false }
         })
     }
 

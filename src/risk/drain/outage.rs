@@ -1,6 +1,6 @@
 //! Says whether a drain takes a database down. The answer is the one that its evictions get.
 
-use super::{DrainCheck, Drains, Outage, Purpose};
+use super::{DrainCheck, Drains, Outage};
 use crate::model::assessment::{self, Assessment};
 use crate::model::inventory::{ACCEPT_RISK, PodId, Quorum};
 use crate::risk::loss::Harm;
@@ -53,19 +53,13 @@ impl Drains<'_> {
         subject: &Subject<'_>,
         evicted: &[PodId],
         moves: &Moves,
-        purpose: Purpose,
         check: &mut DrainCheck,
     ) -> bool {
         let Some(Downtime { harm, description }) = self.downtime(subject, evicted) else {
             return true;
         };
         let loses_data = evicted.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty());
-        // No order of drains spares a lone database, and the removal of its pod gets only a warning.
-        let is_lone = subject.group.size == 1 && !loses_data;
-        let is_unavoidable =
-            (purpose == Purpose::Gate || is_lone) && !self.forbids_downtime && evicted.len() == 1;
-        let is_accepted = self.is_accepted(subject, harm);
-        if subject.is_degraded() || !is_unavoidable && !is_accepted {
+        if subject.is_degraded() || !self.is_accepted(subject, harm) {
             let way_out = if subject.is_degraded() {
                 "repair its other members first".to_owned()
             } else if evicted.len() > 1 {
@@ -84,16 +78,7 @@ impl Drains<'_> {
         if loses_data {
             extent += "; it has no PersistentVolumeClaim, so its data may be LOST";
         }
-        if purpose != Purpose::Gate && !is_accepted {
-            check.notes.push(format!("{}: {description}", subject.group));
-        }
-        check.outages.push(Outage {
-            group: subject.id,
-            extent,
-            is_bare: false,
-            is_proxy: false,
-            is_unaccepted: !is_accepted,
-        });
+        check.outages.push(Outage { group: subject.id, extent, is_bare: false, is_proxy: false });
         true
     }
 }

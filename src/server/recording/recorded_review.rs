@@ -8,11 +8,11 @@ use crate::admit::view::View;
 use crate::admit::view::judge_with_reservations;
 use crate::admit::{Context, Occasion, admit};
 use crate::api::ledger::BlastLedgerSpec;
+use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::{Accounts, Recognition};
 use crate::cluster::k8s::review;
-use crate::cluster::k8s::watch::policies;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::ledger::{Ledger, Reservation};
 use crate::guard::policy::PolicySet;
@@ -208,7 +208,14 @@ impl RecordedReview {
             Some(reason) => Inventory::new_unavailable(reason),
             None => cluster.inventory(),
         };
-        let policies = policies(&cluster).with_accounts(Accounts { tools, operators });
+        // The world has the built-in policies that applied, and those of a later release must not join them.
+        let policies = match cluster.list_error(GROUP, POLICY) {
+            Some(reason) => PolicySet::unknown(reason),
+            None => {
+                PolicySet::in_force(cluster.all(GROUP, POLICY).chain(cluster.all(GROUP, EXEMPTION)))
+            }
+        };
+        let policies = policies.with_accounts(Accounts { tools, operators });
         let mut recognitions = RECOGNITIONS.iter();
         let recognition = recognitions.find(|it| Some(it.0) == self.recognition.as_deref());
         let policies =

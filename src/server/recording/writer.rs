@@ -8,11 +8,12 @@ use super::recorded_review::{RECOGNITIONS, RecordedAccounts, RecordedReview, Unl
 use super::ring::FileRing;
 use super::subset::ClusterSubset;
 use super::{JudgeInputs, QueuedReview};
+use crate::api::policy::POLICY;
 use crate::cluster::config::RecordingConfig;
 use crate::cluster::k8s::review;
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::ledger::Ledger;
-use crate::guard::policy::Reason;
+use crate::guard::policy::{PolicySet, Reason, built_in_policy};
 use crate::model::inventory::TrimmedObjects;
 
 /// Reasons why a recording does not reproduce its verdict.
@@ -100,11 +101,11 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
     let trimmed = trimmed.ok_or("the cache does not retain objects for recording")?;
     record_context(&mut recording, inputs, trimmed);
     let subset = ClusterSubset::for_verdict(&queued.verdict, &inputs.view.inventory);
-    recording.world = subset.objects(trimmed);
+    recording.world = with_built_in_policies(subset.objects(trimmed), &inputs.view.policies);
     if recording.is_reproducible()? {
         return Ok(recording);
     }
-    recording.world = trimmed.objects(|_| true);
+    recording.world = with_built_in_policies(trimmed.objects(|_| true), &inputs.view.policies);
     recording.whole = true;
     if !recording.is_reproducible()? {
         let mut violations = queued.verdict.violations.iter();
@@ -112,6 +113,19 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
         recording.beyond = Some(if ledger { LEDGER_FAILED } else { RESPONSE_DIFFERS }.to_owned());
     }
     Ok(recording)
+}
+
+/// Adds the built-in policies that were in force, which the cluster does not store.
+fn with_built_in_policies(mut world: Vec<Value>, policies: &PolicySet) -> Vec<Value> {
+    for policy in policies.policies() {
+        let is_stored = world
+            .iter()
+            .any(|object| object["kind"] == POLICY && object["metadata"]["name"] == *policy.name);
+        if !is_stored && let Some(built_in) = built_in_policy(&policy.name) {
+            world.push(built_in.value().clone());
+        }
+    }
+    world
 }
 
 /// Records the inputs of a verdict other than objects.

@@ -1,4 +1,4 @@
-# Three rules that need only the text of an object: a subset of policies/default.yaml.
+# Three rules that need only the text of an object: a subset of policies/baseline.yaml.
 package main
 
 deny contains "must not target a system namespace" if {

@@ -1,4 +1,4 @@
-# The part of policies/default.yaml that a ValidatingAdmissionPolicy can express: checks on the fields of one Chaos Mesh object.
+# The part of policies/baseline.yaml that a ValidatingAdmissionPolicy can express: checks on the fields of one Chaos Mesh object.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:

@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use firebreak::admit::view::View;
 use firebreak::base::object::Object;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::webhook::handlers::ValidatingWebhook;
@@ -30,7 +30,7 @@ const REJECTED_BY_API_SERVER: [(&str, &str); 3] = [
 /// Returns a webhook for the example cluster, with its clock fixed at the time of the recording.
 pub(crate) fn example_guard() -> ValidatingWebhook {
     let world: Vec<Object> = examples::world().unwrap().into_iter().map(|it| it.object).collect();
-    let policies = ManifestReader::default().read_text("policies", DEFAULT_POLICIES).manifests;
+    let policies = ManifestReader::default().read_text("policies", BUILT_IN_POLICIES).manifests;
     let policies: Vec<Object> = policies.into_iter().map(|it| it.object).collect();
     let view = View {
         inventory: Inventory::from_objects(&world, Origin::Recorded).into(),

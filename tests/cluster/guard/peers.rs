@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use firebreak::cli::inputs::DEFAULT_POLICIES;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use serde_json::{Value, json};
 
 use crate::harness::replicas::ReplicaSettings;
@@ -83,7 +83,7 @@ pub(crate) fn both_check_the_spec_but_only_firebreak_checks_the_impact(cluster: 
     }
     drop(peer);
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
-    let _policies = Applied::new(cluster, DEFAULT_POLICIES);
+    let _policies = Applied::new(cluster, BUILT_IN_POLICIES);
     guarded.wait_synced();
     for (object, _, denied) in &rows {
         wait_for_verdict(cluster, object, *denied);

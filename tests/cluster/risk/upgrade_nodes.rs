@@ -199,7 +199,7 @@ pub(crate) fn printed_steps_cause_no_outage_that_they_do_not_announce(cluster: &
             .kubectl(&["wait", "--for=condition=Ready", "--timeout=5m", "node", "--all"])
             .succeeds();
         cluster.apply_all(WORKLOADS.map(|(name, size, _)| workload(name, size)));
-        cluster.kubectl(&["apply", "-f", &path("policies/default.yaml")]).succeeds();
+        cluster.kubectl(&["apply", "-f", &path("policies/baseline.yaml")]).succeeds();
         let witness =
             Arc::new(Mutex::new(Witness { primary: "pg-0".to_owned(), ..Witness::default() }));
         let _watch = cluster.spawn(watch(cluster.admin_client(), Arc::clone(&witness)));

@@ -48,7 +48,7 @@ class Database(Replicated):
 def database(with_storage: Cluster) -> Iterator[Database]:
     if CLOUDNATIVE_PG not in with_storage.versions():
         pytest.skip(f"not installed: {CLOUDNATIVE_PG}")
-    policies = f"--filename={REPOSITORY}/policies/default.yaml"
+    policies = f"--filename={REPOSITORY}/policies/baseline.yaml"
     with_storage.kubectl("apply", policies)
     database = Database(with_storage)
     try:

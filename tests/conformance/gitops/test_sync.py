@@ -54,7 +54,7 @@ class Story:
         self.shop.wait_healthy()
         primary = self.shop.pods("primary")
         self.git.write("firebreak/install.yaml", INSTALL)
-        self.git.write("policies/default.yaml", (REPOSITORY / "policies/default.yaml").read_text())
+        self.git.write("policies/baseline.yaml", (REPOSITORY / "policies/baseline.yaml").read_text())
         self.git.write("apps/orders.yaml", self.shop.database(3))
         self.git.write("apps/yearly.yaml", self.schedule(7))
         apps = (Path(__file__).parent / "apps.yaml").read_text()
@@ -169,7 +169,7 @@ class Story:
     def uninstall(self) -> str:
         self.git.remove("apps/experiments.yaml", "apps/yearly.yaml", "apps/failure.yaml")
         self.git.sync()
-        self.git.remove("policies/default.yaml", "firebreak/install.yaml")
+        self.git.remove("policies/baseline.yaml", "firebreak/install.yaml")
         self.git.commit()
         kinds = "namespaces,validatingwebhookconfigurations,mutatingwebhookconfigurations,clusterroles"
         until("firebreak to go", lambda: "firebreak" not in self.cluster.kubectl("get", kinds, "--output=name"))

@@ -6,7 +6,7 @@ import pytest
 from conformance.cluster import Cluster
 from harness.system import REPOSITORY, until
 
-DEFAULT_POLICIES = f"--filename={REPOSITORY}/policies/default.yaml"
+DEFAULT_POLICIES = f"--filename={REPOSITORY}/policies/baseline.yaml"
 KEEP_DATA = {
     "apiVersion": "firebreak.dev/v1alpha1",
     "kind": "BlastRadiusPolicy",

@@ -7,12 +7,12 @@ use std::sync::LazyLock;
 
 use firebreak::base::object::Object;
 use firebreak::base::request::Request;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::k8s::review;
 use firebreak::guard::judge::{Decision, apply, judge};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use libfuzzer_sys::fuzz_target;
@@ -21,7 +21,7 @@ use libfuzzer_sys::fuzz_target;
 static FIXTURE: LazyLock<(Inventory, PolicySet)> = LazyLock::new(|| {
     let world = examples::world().expect("examples should load").into_iter();
     let world: Vec<Object> = world.map(|it| it.object).collect();
-    let defaults = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
+    let defaults = ManifestReader::default().read_text("policies", BUILT_IN_POLICIES);
     let defaults: Vec<Object> = defaults.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&defaults).expect("default policies should compile");
     (Inventory::from_objects(&world, Origin::Recorded), policies)

@@ -91,6 +91,16 @@ fn crds_command_prints_every_crd() {
     );
 }
 
+/// A stored default would look like the user's choice.
+#[test]
+fn no_crd_has_a_default() {
+    for (kind, schema) in schemas() {
+        walk(&kind, &schema, &mut |path, field| {
+            assert!(field.get("default").is_none(), "{path} has a default");
+        });
+    }
+}
+
 #[test]
 fn every_crd_field_has_a_type_and_description() {
     for (kind, schema) in schemas() {

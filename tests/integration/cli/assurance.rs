@@ -224,7 +224,7 @@ fn starter_policy_protects_a_later_database_as_the_built_in_one_does() {
     assert_output(&run(name, &check), 1, &["PrimaryAtRisk"]);
     assert!(draft.contains("teams: {isolate: true, requireConsent: true}"), "{draft}");
     let examples = root().join("examples").display().to_string();
-    let built_in = root().join("policies/default.yaml").display().to_string();
+    let built_in = root().join("policies/baseline.yaml").display().to_string();
     let review = format!(
         "review --from {built_in} --to {policy} {examples}/allowed {examples}/eql-cnpg {examples}/pake --world {examples}/world --now 2026-11-21T10:00:00Z"
     );
@@ -251,7 +251,7 @@ fn exemption_for_a_deletion_admits_no_partition() {
     let name = "exemption-outlives-its-fault";
     let inputs = format!(
         "--world world.yaml --now 2026-11-24T10:00:00Z --policy {}",
-        root().join("policies/default.yaml").display()
+        root().join("policies/baseline.yaml").display()
     );
     let exemption = run(name, &format!("exempt delete.yaml --for 2h --reason drill {inputs}")).out;
     let dir = TempDir::with(&[("exemption.yaml", &exemption)]);

@@ -226,7 +226,7 @@ fn as_flags_set_the_requesting_user() {
 #[test]
 fn built_in_policies_match_default_yaml() {
     let shop = shop();
-    let shipped = source("policies/default.yaml").text;
+    let shipped = source("policies/baseline.yaml").text;
     shop.add("default.yaml", &shipped);
     shop.add("bare/ledger.yaml", LEDGER);
     let by_name = shop.run(&["check", "half.yaml", "bare", "--policy", "default.yaml"]);

@@ -375,7 +375,7 @@ fn review_of_all_examples_is_deterministic() {
     let arguments = [
         "review",
         "--from",
-        "policies/default.yaml",
+        "policies/baseline.yaml",
         "--to",
         "policies/strict.yaml",
         "examples",

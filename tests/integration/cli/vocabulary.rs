@@ -125,7 +125,7 @@ fn vocabulary() -> BTreeSet<String> {
     strings.extend(risk_reasons().into_iter().map(|(name, _)| name));
     let profiles = std::fs::read_dir(root().join("profiles")).unwrap();
     let profiles = profiles.map(|it| std::fs::read_to_string(it.unwrap().path()).unwrap());
-    for text in profiles.chain([source("policies/default.yaml").text]) {
+    for text in profiles.chain([source("policies/baseline.yaml").text]) {
         // Comments and the texts of assumptions are never compared with objects.
         let lines = text.lines().map(str::trim_start);
         let lines = lines.filter(|line| !line.starts_with('#') && !line.starts_with("- text:"));

@@ -23,17 +23,18 @@ const BREAKING: &[(&str, &str)] = &[];
 /// New validation rules that hold for every object without a field that no release has.
 const ON_NEW_FIELDS: &[&str] = &["!has(self.maxBackupAge) || !has(self.backupMaxAge)"];
 
-/// Validation rules that say what `required` did in every release, for an object without a field that no release has.
-const FORMERLY_REQUIRED: &[&str] =
-    &["has(self.edition) || !has(self.deletions) || has(self.deletions.require)"];
-
-/// Defaults that the API server no longer stores, so that an edition can supply another. Without an edition,
-/// firebreak reads the missing field as the same value.
-const READ_AS_DEFAULT: &[&str] = &["BlastRadiusPolicy.spec.limits.database.state"];
-
 /// Patterns and validation rules that have changed since a release. The second of each pair accepts
 /// everything that the first did.
 const WIDENED: &[(&str, &str)] = &[
+    // These two relied on a stored default.
+    (
+        "self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun",
+        "self.experiment == oldSelf.experiment && (has(self.dryRun) && self.dryRun) == (has(oldSelf.dryRun) && oldSelf.dryRun)",
+    ),
+    (
+        "!oldSelf.abort || self.abort",
+        "!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort",
+    ),
     (r"^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$", r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$"),
     ("^[A-Z][A-Za-z0-9]*$", "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$"),
     // The released pattern of `permits` rejects `database.primary`.
@@ -120,9 +121,7 @@ fn is_subset(some: &Value, all: &Value) -> bool {
     };
     let all = items(all);
     let is_in_all = |it: &Value| all.iter().any(|other| same_or_widened(other, it));
-    items(some).iter().all(|item| {
-        is_in_all(item) || ON_NEW_FIELDS.iter().chain(FORMERLY_REQUIRED).any(|rule| item == rule)
-    })
+    items(some).iter().all(|item| is_in_all(item) || ON_NEW_FIELDS.iter().any(|rule| item == rule))
 }
 
 /// Adds the path of each place where the new schema accepts less than the old one.
@@ -130,9 +129,8 @@ fn compare(path: &str, old: &Value, new: &Value, found: &mut Vec<String>) {
     let incompatible = KEYWORDS
         .iter()
         .filter(|(keyword, is_compatible)| !is_compatible(&old[keyword], &new[keyword]))
-        .filter(|(keyword, _)| {
-            !(*keyword == "default" && new[keyword].is_null() && READ_AS_DEFAULT.contains(&path))
-        });
+        // The API server no longer stores a default. firebreak supplies it when it reads the object.
+        .filter(|(keyword, _)| !(*keyword == "default" && new[keyword].is_null()));
     found.extend(incompatible.map(|(keyword, _)| format!("{path} {keyword}")));
     for (name, property) in old["properties"].as_object().into_iter().flatten() {
         let path = format!("{path}.{name}");

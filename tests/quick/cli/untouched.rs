@@ -166,7 +166,7 @@ impl Repository {
     /// Returns whether either fails, and whether anything was left out.
     fn compare(&self, change: &str) -> (bool, bool) {
         let (mut fails, mut leaves_out) = (false, false);
-        for (command, flag) in [("check", "--strict"), ("risks", "--fail-on=medium")] {
+        for (command, flag) in [("check", "--format=text"), ("risks", "--fail-on=medium")] {
             let (scoped, _) = self.run(&[command, ".", "--base=HEAD", flag]);
             let (whole, _) = self.run(&[command, ".", "./extra.yaml", "--base=HEAD", flag]);
             assert!(!whole.describe().contains(LEFT_OUT), "{change}: {}", whole.describe());

@@ -3,7 +3,6 @@ kind: BlastRadiusPolicy
 metadata:
   name: production
 spec:
-  edition: 2027
   protects:
     databases: [postgresql]
   limits:

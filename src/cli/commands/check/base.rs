@@ -31,7 +31,6 @@ impl Base {
         let project = given.project.load_at(&checkout);
         let earlier = project.clone().unwrap_or_default();
         let own = &given.verdict_args;
-        run.args.edition.edition = run.args.edition.edition.max(earlier.edition);
 
         // A change that edits the scope of the project could hide a part of itself, so the whole project is then compared.
         let mut paths = run.paths.clone();
@@ -60,7 +59,7 @@ impl Base {
     pub(super) fn leave_out_untouched(&self, run: &mut CheckRun) -> anyhow::Result<()> {
         let args = &mut run.args;
         let project = run.project.file.iter().map(|file| file.display().to_string()).collect();
-        let settings = [project, args.policy.clone(), args.add_policy.clone()].concat();
+        let settings = [project, args.policy.clone()].concat();
         let namespace = args.inputs.default_namespace()?;
         let reader = ManifestReader::with_namespace(&namespace);
         let (repository, world) = (&mut args.repository, &args.inputs.meant.world);
@@ -68,19 +67,16 @@ impl Base {
         Ok(())
     }
 
-    /// Reads the base's version of these policies, and of those that `args` add.
+    /// Reads the base's version of these policies.
     pub(super) fn overrides(
         &self,
         policies: &[String],
-        args: &VerdictArgs,
         current: &PolicyOverride,
     ) -> anyhow::Result<PolicyOverride> {
         if policies.iter().any(|path| path == "-") {
             return Ok(current.clone());
         }
-        let [policies, added] =
-            [policies, &args.add_policy].map(|paths| self.checkout.versions_of(paths));
-        Ok(PolicyOverride::read_with_added(&policies, &added, args.edition)?.expecting_sync(true))
+        Ok(PolicyOverride::read(&self.checkout.versions_of(policies))?.expecting_sync(true))
     }
 
     /// Says so if the named revision has commits that the change lacks, and by which it was not judged.

@@ -6,7 +6,7 @@ use super::verdicts::ClusterVerdicts;
 use crate::base::request::{Operation, Request};
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::judge::{Decision, Verdict};
-use crate::guard::policy::{Enforcement, PolicySet};
+use crate::guard::policy::PolicySet;
 use crate::guard::update::{self, Author, Case, Harm};
 use crate::model::inventory::Inventory;
 
@@ -74,22 +74,13 @@ impl<'c> CommitHarms<'c> {
     }
 
     fn verdict(&self, request: &Request, harms: &[Harm], inventory: &Inventory) -> Option<Verdict> {
-        let strict = self.comparison.revisions.enforcement;
         let by = |policies| {
-            Case {
-                request,
-                inventory,
-                policies,
-                now: self.comparison.now,
-                author: Author::Commit { strict },
-            }
-            .verdict(harms)
+            Case { request, inventory, policies, now: self.comparison.now, author: Author::Commit }
+                .verdict(harms)
         };
         let verdict = by(self.policies)?;
-        // With --strict, a change cannot allow itself.
-        let earlier = self
-            .earlier_policies
-            .filter(|_| strict == Enforcement::Deny && verdict.decision != Decision::Deny);
+        // A change cannot allow itself.
+        let earlier = self.earlier_policies.filter(|_| verdict.decision != Decision::Deny);
         Some(
             earlier
                 .and_then(by)

@@ -5,14 +5,13 @@ use std::io::Write;
 
 use serde::Serialize;
 
-use super::NOT_EVALUATED;
 use super::verdicts::{CheckOutput, LocatedVerdict};
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::backup_defaults::BackupPreview;
 use crate::cli::report::formats::entry::verdict_text;
 use crate::cli::report::formats::location::RepoRoot;
-use crate::cli::report::formats::{EntryStatus, Finding, Findings, ReportEntry, Severity};
+use crate::cli::report::formats::{EntryStatus, Findings, ReportEntry};
 use crate::cli::report::{self, CheckReport, VERSION};
 
 /// The JSON report. [`CheckReport`] is released, and so gets no new field.
@@ -67,7 +66,7 @@ impl CheckOutput {
         let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
         let unprotected: BTreeMap<_, _> = unprotected.collect();
         let judged = self.judged.iter().map(|judged| {
-            let LocatedVerdict { source, verdict, lacks_pods, .. } = judged;
+            let LocatedVerdict { source, verdict, .. } = judged;
             let location = (source.file.clone(), source.line);
             let positions = self.loaded.places.get(&location);
             let mut entry = ReportEntry {
@@ -76,15 +75,6 @@ impl CheckOutput {
             };
             if judged.is_unjudged() && matches!(entry.ending, EntryStatus::Fine(_)) {
                 entry.ending = EntryStatus::Fine(judged.unjudged_label());
-            }
-            if *lacks_pods && !self.requires_world {
-                let location = entry.place.clone();
-                entry.findings.push(Finding::new(
-                    "NotEvaluated",
-                    Severity::Warning,
-                    location,
-                    NOT_EVALUATED,
-                ));
             }
             match unprotected.get(&key(source, &verdict.subject.name)) {
                 Some(database) => entry.without_backups(database),

@@ -15,7 +15,6 @@ use crate::admit::admit;
 use crate::base::object::ObjectRef;
 use crate::cli::commands::risks::{NewRisks, RiskChange};
 use crate::cli::inputs::ClusterInputs;
-use crate::cli::inputs::edition::CommandDefaults;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::policies::PolicyOverride;
@@ -25,7 +24,6 @@ use crate::cli::inputs::repository::pruning::Placed;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::footer;
 use crate::cli::terminal::columns::short_list;
-use crate::guard::policy::Enforcement;
 
 /// The base revision, and its verdicts under its own policies.
 pub(super) struct Gate<'g> {
@@ -84,7 +82,7 @@ impl<'g> Gate<'g> {
         let args = &self.run.args;
         // A first project file adopts the findings that the repository has under it.
         let policies = if self.base.project.is_some() { &self.base.policies } else { &args.policy };
-        self.overrides = self.base.overrides(policies, args, current)?;
+        self.overrides = self.base.overrides(policies, current)?;
         let mut clusters = self.judge_files(args, &self.overrides, true)?;
         keep_best_informed(&mut clusters);
         for cluster in &mut clusters {
@@ -96,7 +94,7 @@ impl<'g> Gate<'g> {
         if world.is_some() || *policies != self.base.policies {
             let mut own = args.clone();
             own.inputs.meant.world = world.unwrap_or(own.inputs.meant.world);
-            let overrides = self.base.overrides(&self.base.policies, args, current)?;
+            let overrides = self.base.overrides(&self.base.policies, current)?;
             self.own_worlds = Some(self.judge_files(&own, &overrides, false)?);
         }
         Ok(())
@@ -126,15 +124,6 @@ impl<'g> Gate<'g> {
         clusters.into_iter().map(judge).collect()
     }
 
-    pub(super) fn defaults(&self) -> CommandDefaults {
-        self.run.args.edition.defaults()
-    }
-
-    /// Returns how findings count that no policy asks for.
-    pub(super) fn enforcement(&self) -> Enforcement {
-        if self.run.is_strict { Enforcement::Deny } else { Enforcement::Warn }
-    }
-
     /// Returns the clusters of the base that stand for one of the change, each with its own world and policies.
     pub(super) fn worlds_of(
         &self,
@@ -161,7 +150,7 @@ impl<'g> Gate<'g> {
         let own: Vec<ClusterIdentity> = identities(&clusters).into_iter().cloned().collect();
         let own: Vec<&ClusterIdentity> = own.iter().collect();
         let mut old = self.take_old_failures(&mut clusters, &objects.undeployed)?;
-        let weakened = self.weakened(&clusters, &objects, overrides)?;
+        let weakened = self.weakened(&clusters, &objects)?;
         for cluster in &mut clusters {
             old.extend(self.take_old_verdicts(cluster, &own));
         }
@@ -171,36 +160,30 @@ impl<'g> Gate<'g> {
             broken: self.newly_broken(&objects, &clusters[0]),
             head: std::mem::take(&mut objects.placed),
             profiles: overrides.profiles().to_vec(),
-            enforcement: self.enforcement(),
-            delayed_losses: self.enforcement_of_edition(),
             base: std::mem::take(&mut self.objects),
         };
         let unrendered = revisions.base.unrendered.clone();
-        if self.defaults().fails_on_unjudged {
-            // What is still not rendered is reported once, as an input of the change.
-            let place = |input: &Unrendered| self.base.checkout.place_of(&input.file);
-            revisions
-                .base
-                .unrendered
-                .retain(|old| objects.unrendered.iter().all(|new| place(new) != place(old)));
-        }
+        // What is still not rendered is reported once, as an input of the change.
+        let place = |input: &Unrendered| self.base.checkout.place_of(&input.file);
+        revisions
+            .base
+            .unrendered
+            .retain(|old| objects.unrendered.iter().all(|new| place(new) != place(old)));
         if revisions.removes_anything() {
             revisions.head.extend(self.added_elsewhere()?);
         }
         let has_cluster = !args.inputs.meant.is_absent()?;
         let (of_data, failure) =
             revisions.judge(&self.clusters, &clusters, has_cluster, &mut self.remarks);
-        let mut output = CheckOutput::of(clusters, objects, args);
+        let mut output = CheckOutput::of(clusters, objects);
         output.add_findings(weakened.into_iter().chain(of_data).collect());
         output.notes.extend(self.base.lag_note());
         output.loaded.failures.extend(failure);
         output.remarks.append(&mut self.remarks);
-        if self.defaults().fails_on_unjudged {
-            self.report_unrendered(&unrendered, &mut output)?;
-        }
+        self.report_unrendered(&unrendered, &mut output)?;
         output.remarks.extend(footer::known_line(&self.base.checkout.name, &old));
-        output.remarks.extend(risks.iter().flat_map(|risks| risks.remarks.clone()));
-        output.risks = risks;
+        output.remarks.extend(risks.remarks.clone());
+        output.risks = Some(risks);
         output.base = Some(self.base.checkout.name);
         Ok(output)
     }
@@ -230,10 +213,7 @@ impl<'g> Gate<'g> {
         &self,
         objects: &RepositoryObjects,
         overrides: &PolicyOverride,
-    ) -> anyhow::Result<Option<NewRisks>> {
-        if !self.defaults().fails_on_risks {
-            return Ok(None);
-        }
+    ) -> anyhow::Result<NewRisks> {
         let change = RiskChange {
             base: &self.base.checkout.name,
             before: (self.objects.without_placed(), &self.overrides),
@@ -242,7 +222,7 @@ impl<'g> Gate<'g> {
             accepted_risks: self.run.accepted_risks.clone(),
             now: self.clock,
         };
-        NewRisks::of(change).map(Some)
+        NewRisks::of(change)
     }
 
     /// Fails on each input that the change touches and that could not be rendered. The others get one line.

@@ -38,11 +38,6 @@ impl VerdictArgs {
         judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
     ) -> anyhow::Result<ClusterVerdicts> {
         let no_cluster = self.inputs.meant.is_absent()?;
-        if no_cluster && !self.policy.is_empty() {
-            // Policies among the inputs were passed in to be checked, so validate them even though
-            // `--policy` overrides them.
-            policy_files.validate_each()?;
-        }
         let mut written = overrides.files.clone();
         written.merge(own_policies.clone());
         let mut all_files = written.clone();
@@ -82,7 +77,7 @@ impl VerdictArgs {
             ruling.verdict.warnings.extend(self.missing_secrets(&subject.request, loaded));
             ruling
         });
-        remarks.extend(selection.remarks(!no_cluster));
+        remarks.extend(selection.remarks());
         Ok(ClusterVerdicts {
             identity,
             judged,

@@ -2,10 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::NOT_EVALUATED;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
-use super::{NOT_EVALUATED, VerdictArgs};
-use crate::base::object::{ObjectRef, escape_to_one_line};
-use crate::cli::inputs::edition::edition_hint;
+use crate::base::object::ObjectRef;
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
 use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_selection::PolicySelection;
@@ -89,11 +88,10 @@ fn distinct(mut lines: Vec<String>) -> Vec<String> {
     lines
 }
 
-/// Returns the names of the policies by their source, if they add up.
+/// Returns the names of the policies by their source.
 fn policy_sources(clusters: &[ClusterVerdicts]) -> BTreeMap<PolicySource, Vec<String>> {
     let mut sources = BTreeMap::<_, Vec<String>>::new();
-    let selections =
-        clusters.iter().map(|cluster| &cluster.selection).filter(|selection| selection.adds_up);
+    let selections = clusters.iter().map(|cluster| &cluster.selection);
     for policy in selections.flat_map(PolicySelection::applied).filter(|found| found.is_policy()) {
         let names = sources.entry(policy.source).or_default();
         if names.iter().all(|name| name != policy.name()) {
@@ -108,7 +106,6 @@ impl CheckOutput {
     pub(in crate::cli) fn of(
         mut clusters: Vec<ClusterVerdicts>,
         objects: RepositoryObjects,
-        args: &VerdictArgs,
     ) -> Self {
         let judged = merge_verdicts(&mut clusters);
         let policies = clusters.iter().flat_map(|cluster| cluster.rules.set.policies());
@@ -119,8 +116,6 @@ impl CheckOutput {
             .find(|origin| *origin != PolicyOrigin::Shipped);
         let has_assumed_pods = clusters.iter().any(|cluster| cluster.loaded.inventory.assumed());
         let policy_sources = policy_sources(&clusters);
-        let replaced =
-            short_list(clusters.iter().flat_map(|cluster| cluster.selection.replaced_names()));
         let depends_on_all_inputs = clusters
             .iter()
             .any(|cluster| cluster.selection.uses_repository() || cluster.declared.is_some());
@@ -144,7 +139,6 @@ impl CheckOutput {
         let mut output = Self {
             command: "firebreak check",
             exempt: String::new(),
-            requires_world: args.require_world,
             unrendered: objects.unrendered,
             judged,
             previews: first.previews,
@@ -160,48 +154,22 @@ impl CheckOutput {
             unjudged_failures: 0,
             risks: None,
         };
-        output.report_gaps(args.edition.defaults().fails_on_unjudged, &replaced);
+        output.fail_on_unjudged();
         output
     }
 
-    /// Reports the objects that could not be judged, and the `replaced` policies, which were not used.
-    fn report_gaps(&mut self, fails_on_unjudged: bool, replaced: &str) {
-        let mut has_passed_unjudged = false;
-        for judged in &mut self.judged {
-            let (cause, fails) = match &judged.unjudged {
-                Some(cause) => (cause.as_str(), fails_on_unjudged),
-                None if judged.lacks_pods => {
-                    (NOT_EVALUATED, self.requires_world || fails_on_unjudged)
-                }
+    /// Reports each object that could not be judged as a failure.
+    fn fail_on_unjudged(&mut self) {
+        for judged in &self.judged {
+            let cause = match &judged.unjudged {
+                Some(cause) => cause.as_str(),
+                None if judged.lacks_pods => NOT_EVALUATED,
                 None => continue,
             };
+
             let message = format!("{}: {cause}", judged.verdict.subject);
-            has_passed_unjudged |= !fails;
-            if fails {
-                self.loaded.failures.push(InputFailure::at(judged.source.clone(), message));
-                self.unjudged_failures += 1;
-            } else if judged.lacks_pods {
-                judged.verdict.warnings.push(NOT_EVALUATED.to_owned());
-            } else if judged.verdict.passed.is_some() {
-                self.notes.push(escape_to_one_line(&format!(
-                    "warning: {}{message}",
-                    judged.source.prefix()
-                )));
-            }
-        }
-        let mut effects = Vec::new();
-        if has_passed_unjudged {
-            effects.push("what could not be judged fails the check");
-        }
-        if !replaced.is_empty() {
-            self.notes.push(format!("set aside: {replaced}; --show-policies says why"));
-        }
-        let is_only_audited = self.judged.iter().any(|judged| judged.verdict.would_be_denied());
-        if self.policy_sources.is_empty() && (!replaced.is_empty() || is_only_audited) {
-            effects.push("all policies apply together, and the built-in ones stay enforced");
-        }
-        if !effects.is_empty() {
-            self.notes.push(edition_hint(&effects.join(", and ")));
+            self.loaded.failures.push(InputFailure::at(judged.source.clone(), message));
+            self.unjudged_failures += 1;
         }
     }
 }

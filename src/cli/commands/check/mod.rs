@@ -36,7 +36,6 @@ use clap::Args;
 use crate::admit::admit;
 use crate::base::request::User;
 use crate::base::shell::shell_quote;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_search::unread_policies;
@@ -53,7 +52,7 @@ use base::Base;
 use gate::Gate;
 use verdicts::CheckOutput;
 
-/// Warning for an object whose pods are not in the files.
+/// The failure of an object whose pods are not in the files.
 pub(super) const NOT_EVALUATED: &str = "limits that depend on its pods (primary, quorum, healthy pods, \
     PodDisruptionBudgets) were not evaluated; specify --world or --context to evaluate them";
 
@@ -64,15 +63,9 @@ pub(crate) struct CheckArgs {
     /// kustomizations and Helm charts. Defaults to the paths of the project file
     paths: Vec<String>,
     /// Git revision to compare the files with, such as origin/main. Only what the change makes worse
-    /// fails the check. Also reports removed databases, new major versions, weakened policies and, under
-    /// an edition, new risks
+    /// fails the check. Also reports removed databases, new major versions, weakened policies and new risks
     #[arg(long, value_name = "REVISION")]
     base: Option<String>,
-    /// Fail on chaos whose targets are unknown, and apply the policies among the files besides those of
-    /// the cluster. With --base, also fail on a removed database or volume, a new major version and a
-    /// weakened policy, whatever the policies say. An edition implies this
-    #[arg(long)]
-    strict: bool,
     /// Print the policies instead of verdicts: which apply, with every default filled in, where each is
     /// from, and which are set aside
     #[arg(long, conflicts_with = "base")]
@@ -90,21 +83,15 @@ pub(super) struct VerdictArgs {
     pub(in crate::cli) inputs: InputArgs,
     #[command(flatten)]
     pub(super) repository: RepositoryArgs,
-    /// Files or directories with policies and exemptions to use instead of those in the world or
-    /// live cluster. If omitted, the cluster's policies apply, or the built-in default if it has
-    /// none. Under an edition, all of these apply together
+    /// Files or directories with policies and exemptions to apply besides those of the cluster and the
+    /// built-in ones
     #[arg(long)]
     pub(in crate::cli) policy: Vec<String>,
-    /// Files or directories with policies to use in addition. Each replaces only the one of its name
-    #[arg(long, value_name = "POLICY")]
-    pub(super) add_policy: Vec<String>,
-    #[command(flatten)]
-    pub(super) edition: EditionArgs,
     #[command(flatten)]
     submitter: SubmitterArgs,
-    /// Fail instead of warning if a chaos object's pods are not in the files and no cluster is given
-    #[arg(long)]
-    pub(super) require_world: bool,
+    /// Fail if a chaos object's pods are not in the files and no cluster is given. This is the default
+    #[arg(long, hide = true)]
+    require_world: bool,
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: VerdictFormat,
@@ -119,7 +106,6 @@ struct CheckRun {
     paths: Vec<String>,
     project: Project,
     accepted_risks: Vec<AcceptedRisk>,
-    is_strict: bool,
 }
 
 impl CheckArgs {
@@ -132,14 +118,12 @@ impl CheckArgs {
         let mut run = self.in_project(project)?;
         let base =
             self.base.as_deref().map(|revision| Base::of(revision, self, &mut run)).transpose()?;
-        let defaults = run.args.edition.defaults();
-        run.is_strict |= defaults.is_strict;
-        run.args.require_world |= run.is_strict;
+
         // With a base, only an input that the change touches has to render.
-        run.args.repository.require_rendered |= defaults.fails_on_unjudged && base.is_none();
-        run.args.repository.reports_gaps = defaults.fails_on_unjudged;
+        run.args.repository.require_rendered |= base.is_none();
+        run.args.repository.reports_gaps = true;
         run.args.repository.places_objects = base.is_some();
-        let overrides = run.args.overrides()?.expecting_sync(run.is_strict || base.is_some());
+        let overrides = run.args.overrides()?.expecting_sync(true);
         if self.show_policies {
             return show_policies::write(&run, &overrides, out);
         }
@@ -150,12 +134,8 @@ impl CheckArgs {
             }
             None => run.judge(&overrides)?,
         };
-        if defaults.baseline.is_some() {
-            output.remarks.extend(unread_policies(&run.project, &run.paths));
-        }
-        if defaults.is_strict || self.base.is_some() {
-            output.notes.extend(exclusions::summary(&run.project)?);
-        }
+        output.remarks.extend(unread_policies(&run.project, &run.paths));
+        output.notes.extend(exclusions::summary(&run.project)?);
         if run.args.inputs.meant.is_live()? {
             let flags = ClusterFlags::of(&run.args.inputs.meant.live);
             output.notes.extend(output.unchecked_author(&self.paths, &flags));
@@ -179,14 +159,13 @@ impl CheckArgs {
         let mut paths = self.paths.clone();
         let mut args = self.verdict_args.clone();
         let mut accepted_risks = Vec::new();
-        args.require_world |= project.require_world;
         project.clone().fill(Inputs {
             paths: Some(&mut paths),
             needs_paths: !self.show_policies,
             accepted_risks: Some(&mut accepted_risks),
             ..args.inputs()
         })?;
-        Ok(CheckRun { args, paths, project, accepted_risks, is_strict: self.strict })
+        Ok(CheckRun { args, paths, project, accepted_risks })
     }
 }
 
@@ -203,7 +182,7 @@ impl CheckRun {
         )?;
         let judged =
             clusters.into_iter().map(|cluster| args.judge(cluster, overrides, None, admit));
-        Ok(CheckOutput::of(judged.collect::<anyhow::Result<_>>()?, objects, args))
+        Ok(CheckOutput::of(judged.collect::<anyhow::Result<_>>()?, objects))
     }
 }
 
@@ -211,7 +190,6 @@ impl HasInputs for VerdictArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         Inputs {
             policies: Some(&mut self.policy),
-            edition: Some(&mut self.edition),
             ..Inputs::of_files(&mut self.inputs, &mut self.repository)
         }
     }
@@ -228,7 +206,6 @@ impl VerdictArgs {
         let cluster = &self.inputs.meant;
         let repository = &self.repository;
         let user = self.user();
-        flags.extend(self.edition.flag());
         let mut add = |flag: &str, values: &mut dyn Iterator<Item = String>| {
             flags.extend(values.map(|value| format!("--{flag}={value}")));
         };
@@ -244,7 +221,6 @@ impl VerdictArgs {
         add("kubeconfig", &mut cluster.live.kubeconfig.iter().map(display));
         add("context", &mut cluster.live.context.iter().cloned());
         add("policy", &mut self.policy.iter().cloned());
-        add("add-policy", &mut self.add_policy.iter().cloned());
         add("namespace", &mut self.inputs.namespace.iter().cloned());
         add("now", &mut self.inputs.now.iter().map(ToString::to_string));
         add("as", &mut Some(user.name).into_iter().filter(|name| !name.is_empty()));
@@ -262,7 +238,7 @@ impl VerdictArgs {
     }
 
     pub(super) fn overrides(&self) -> anyhow::Result<PolicyOverride> {
-        PolicyOverride::read_with_added(&self.policy, &self.add_policy, self.edition)
+        PolicyOverride::read(&self.policy)
     }
 
     pub(in crate::cli) fn write(

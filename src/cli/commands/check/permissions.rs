@@ -15,7 +15,7 @@ use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::guard::policy::accepted_risks::AcceptedRisk;
-use crate::guard::policy::{Reason, Violation};
+use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::guard::update::{CONFIRM_UPDATE, CONFIRM_VERSION};
 use crate::model::inventory::ACCEPT_RISK;
 
@@ -74,7 +74,7 @@ impl Gate<'_> {
             let violation = Violation {
                 message: format!("the change {verb} this Exemption: {}", describe(spec)),
                 remedy: "if that is meant, give it a new spec.reason".to_owned(),
-                enforcement: self.enforcement_of_edition(),
+                enforcement: Enforcement::Deny,
                 ..Violation::new(Reason::PolicyWeakened)
             };
             let is_new =

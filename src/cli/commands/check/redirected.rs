@@ -25,11 +25,7 @@ const FIELDS: [(&str, bool); 8] = [
     ("/sources/1/targetRevision", true),
 ];
 
-pub(super) fn find(
-    base: &[Placed],
-    head: &[Placed],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
+pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
     let matters = |object: &Object| {
         object.is(GROUP, POLICY)
             || !object.reference().namespace.is_empty() && may_hold_data(object)
@@ -74,7 +70,7 @@ pub(super) fn find(
             remedy: format!(
                 "make sure that it stays as it is, and give the deployer the annotation `{RELAXED_BECAUSE}` with a new reason"
             ),
-            enforcement: if *is_ordinary { Enforcement::Warn } else { enforcement },
+            enforcement: if *is_ordinary { Enforcement::Warn } else { Enforcement::Deny },
             ..Violation::new(Reason::PolicyWeakened)
         };
         let reason = reason_of(&new.object).filter(|reason| reason_of(&old.object) != Some(reason));

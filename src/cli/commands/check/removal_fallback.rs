@@ -13,10 +13,10 @@ use crate::guard::policy::{Enforcement, PolicySet};
 use crate::model::inventory::Inventory;
 
 /// Returns the policy that applies if no other guards deletions.
-pub(super) fn fallback_policy(enforcement: Enforcement) -> PolicySet {
+pub(super) fn fallback_policy() -> PolicySet {
     let policy = Object::new(json!({
         "apiVersion": format!("{GROUP}/{VERSION}"), "kind": POLICY, "metadata": {"name": "default-deletions"},
-        "spec": {"enforcement": format!("{enforcement:?}"), "deletions": {"require": "Backup"}},
+        "spec": {"deletions": {"require": "Backup", "evenIfDataStays": false, "keepVolumes": false}},
     }));
     PolicySet::in_force(&policy)
 }

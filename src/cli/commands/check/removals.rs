@@ -29,10 +29,6 @@ pub(super) struct Revisions {
     pub(in crate::cli::commands) profiles: Vec<Object>,
     /// An input that the change has made unreadable. Its objects are missing, but a sync that fails deletes nothing.
     pub(in crate::cli::commands) broken: Option<String>,
-    /// How findings count that no policy asks for.
-    pub(in crate::cli::commands) enforcement: Enforcement,
-    /// How a loss counts that no removal in this sync causes: one that waits for a prune, or that a sync option causes.
-    pub(super) delayed_losses: Enforcement,
 }
 
 pub(super) struct Comparison<'c> {
@@ -63,7 +59,7 @@ impl Revisions {
         remarks: &mut Vec<String>,
     ) -> (Vec<LocatedVerdict>, Option<InputFailure>) {
         let guarding = guarding_policies(after);
-        let fallback = fallback_policy(self.enforcement);
+        let fallback = fallback_policy();
         let comparison = Comparison {
             revisions: self,
             cluster: has_cluster.then_some(&after[0].loaded.inventory),
@@ -83,7 +79,7 @@ impl Revisions {
             }
         };
         let harms = CommitHarms::new(&comparison, before, after);
-        let databases = Databases::new(before, after, has_cluster, self.enforcement);
+        let databases = Databases::new(before, after, has_cluster);
         let mut failure = None;
         for (old, change) in changes(&self.base.placed, &self.head) {
             match change {
@@ -106,13 +102,12 @@ impl Revisions {
         }
         let was_replaceable = |new: &Placed| {
             let mut earlier = self.base.placed.iter().filter(|old| old.object == new.object);
-            self.enforcement == Enforcement::Deny
-                && earlier.any(|old| comparison.replacement(old).is_some())
+            earlier.any(|old| comparison.replacement(old).is_some())
         };
         for new in &self.head {
             add(new, Vec::from_iter(comparison.replacement(new).filter(|_| !was_replaceable(new))));
         }
-        self.add_remarks(guarding.is_none() && self.enforcement != Enforcement::Deny, remarks);
+        self.add_remarks(remarks);
         (judged, failure)
     }
 
@@ -127,15 +122,10 @@ impl Revisions {
         Some(InputFailure::at(source, message))
     }
 
-    fn add_remarks(&self, only_warns: bool, remarks: &mut Vec<String>) {
+    fn add_remarks(&self, remarks: &mut Vec<String>) {
         let name = &self.name;
         let compared = self.base.placed.len();
-        let mode = if only_warns {
-            "; no policy sets spec.deletions, so a loss of data is only a warning without --strict"
-        } else {
-            ""
-        };
-        remarks.push(format!("compared with {name} (objects: {compared}){mode}"));
+        remarks.push(format!("compared with {name} (objects: {compared})"));
         if self.base.untouched == 0 && !self.base.placed.iter().any(may_deploy_data) {
             remarks.push(format!(
                 "warning: the checked paths hold no database at {name}, so the removal of one cannot be found; check the paths of your databases too"
@@ -212,8 +202,8 @@ impl Comparison<'_> {
         let by =
             |policies| judge_with_fallback(request, inventory, policies, self.fallback, self.now);
         let mut verdict = by(self.policies);
-        // With --strict, a change cannot allow itself.
-        if verdict.decision != Decision::Deny && self.revisions.enforcement == Enforcement::Deny {
+        // A change cannot allow itself.
+        if verdict.decision != Decision::Deny {
             let earlier = by(self.earlier_policies);
             if earlier.decision == Decision::Deny {
                 verdict = earlier;
@@ -347,10 +337,11 @@ impl Comparison<'_> {
             );
         }
         let strictest = match (removal.pruning, deployer) {
-            // Whoever prunes later, or turns pruning on, sees no more of the database in Git.
-            (Pruning::Manual, Some(_)) => self.revisions.delayed_losses,
             (Pruning::Manual, None) => Enforcement::Warn,
-            (Pruning::Automatic | Pruning::Never, _) => Enforcement::Deny,
+            // Whoever prunes later, or turns pruning on, sees no more of the database in Git.
+            (Pruning::Manual, Some(_)) | (Pruning::Automatic | Pruning::Never, _) => {
+                Enforcement::Deny
+            }
         };
         with_cause(verdict, &removal.cause(), strictest)
     }
@@ -375,11 +366,7 @@ impl Comparison<'_> {
                 "remove that setting, or give it only to the objects that need it, such as Jobs"
                     .to_owned(),
             // The others need a mistake or a user's decision first.
-            enforcement: if when == EVERY_SYNC {
-                self.revisions.delayed_losses
-            } else {
-                Enforcement::Warn
-            },
+            enforcement: if when == EVERY_SYNC { Enforcement::Deny } else { Enforcement::Warn },
             ..Violation::new(Reason::DatabaseReplaceable)
         };
         Some(finding(&new.object, violation))

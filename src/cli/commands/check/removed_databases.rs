@@ -16,7 +16,6 @@ pub(super) struct Databases<'d> {
     /// The inventories of each cluster of the repository, before and after the change.
     pairs: Vec<[&'d Inventory; 2]>,
     has_cluster: bool,
-    enforcement: Enforcement,
 }
 
 impl<'d> Databases<'d> {
@@ -24,7 +23,6 @@ impl<'d> Databases<'d> {
         before: &'d [ClusterVerdicts],
         after: &'d [ClusterVerdicts],
         has_cluster: bool,
-        enforcement: Enforcement,
     ) -> Self {
         let [old, new] = [before, after]
             .map(|all| all.iter().map(|cluster| &cluster.identity).collect::<Vec<_>>());
@@ -39,7 +37,7 @@ impl<'d> Databases<'d> {
             .iter()
             .enumerate()
             .filter(|(_, cluster)| !has_cluster && !cluster.identity.is_manual);
-        Self { pairs: deployed.filter_map(pair).collect(), has_cluster, enforcement }
+        Self { pairs: deployed.filter_map(pair).collect(), has_cluster }
     }
 
     /// Reports the removal of an object that declares a database. A cluster shows what that does, and so decides instead.
@@ -61,7 +59,7 @@ impl<'d> Databases<'d> {
             remedy: format!(
                 "if its data may be lost or has been moved, first merge a commit that gives it the annotation `{CONFIRM}: {name}`"
             ),
-            enforcement: if waits_for_prune { Enforcement::Warn } else { self.enforcement },
+            enforcement: if waits_for_prune { Enforcement::Warn } else { Enforcement::Deny },
             ..Violation::new(Reason::DatabaseRemoved)
         };
         Some(finding(old, violation))

@@ -102,7 +102,7 @@ impl Gate<'_> {
         Violation {
             message,
             remedy: remedy.to_owned(),
-            enforcement: self.enforcement(),
+            enforcement: Enforcement::Deny,
             ..Violation::new(Reason::PolicyWeakened)
         }
     }

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::CheckRun;
 use super::verdicts::ClusterVerdicts;
 use crate::admit::admit;
-use crate::api::policy::edition::{Edition, effective_spec};
+use crate::api::policy::edition::effective_spec;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_candidates::{Candidate, PolicySource, SetAside};
 use crate::cli::report::formats::ReportFormat;
@@ -17,7 +17,6 @@ use crate::cli::report::{self, VERSION};
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::{comment, document};
 use crate::cli::terminal::{Format, Outcome};
-use crate::model::inventory::{engines, families};
 
 pub(super) fn write(
     run: &CheckRun,
@@ -92,18 +91,6 @@ fn spec_of(candidate: &Candidate) -> Value {
     }
 }
 
-/// Returns a name in `protects.databases` that is both an engine and an operator's kind. The edition changes its
-/// meaning and leaves its text, so the outputs with and without the edition would not differ there.
-fn name_of_kind_only(candidate: &Candidate) -> Option<&str> {
-    if Edition::of(&candidate.object).is_some() {
-        return None;
-    }
-    let names = candidate.object.value()["spec"]["protects"]["databases"].as_array()?;
-    let is_ambiguous =
-        |name: &&str| engines().contains(name) && families().any(|family| family.kind == *name);
-    names.iter().filter_map(Value::as_str).find(is_ambiguous)
-}
-
 fn record(cluster: &ClusterVerdicts, candidate: &Candidate) -> Value {
     let name = &cluster.identity.name;
     json!({
@@ -136,20 +123,18 @@ fn write_text(cluster: &ClusterVerdicts, out: &mut dyn Write) -> anyhow::Result<
     }
     for candidate in cluster.selection.applied() {
         let reference = candidate.object.reference();
-        let heading = match name_of_kind_only(candidate) {
-            Some(name) => format!(
-                "{}; without an edition, {name} in protects.databases selects only that kind, and not the engine",
-                title(candidate)
-            ),
-            None => title(candidate),
-        };
         let object = json!({
             "apiVersion": reference.api_version(),
             "kind": reference.kind,
             "metadata": {"name": reference.name},
             "spec": spec_of(candidate),
         });
-        write!(out, "---\n{}{}", comment(&heading), document(&object).trim_start_matches("---\n"))?;
+        write!(
+            out,
+            "---\n{}{}",
+            comment(&title(candidate)),
+            document(&object).trim_start_matches("---\n")
+        )?;
     }
     Ok(())
 }

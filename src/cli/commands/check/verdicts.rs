@@ -82,8 +82,6 @@ pub(in crate::cli) struct ClusterVerdicts {
 
 /// All output of one invocation.
 pub(in crate::cli::commands) struct CheckOutput {
-    /// Whether an object without pods is a failure of the input, instead of a finding.
-    pub(in crate::cli::commands) requires_world: bool,
     /// The command that prints an Exemption for a denied object.
     pub(in crate::cli) exempt: String,
     pub(in crate::cli::commands) unrendered: Vec<Unrendered>,
@@ -237,20 +235,14 @@ impl CheckOutput {
     }
 
     pub(super) fn policies_line(&self) -> String {
-        let (names, origin) = self.policies.clone();
-        if !self.policy_sources.is_empty() {
-            let list = |(source, names): (&PolicySource, &Vec<String>)| {
-                format!("{} ({})", names.join(", "), source.label())
-            };
-            format!(
-                "policies: {}",
-                self.policy_sources.iter().map(list).collect::<Vec<_>>().join("; ")
-            )
-        } else if origin == PolicyOrigin::World && self.loaded.inventory.is_from_manifests() {
-            format!("policies: {} (from the manifests, valid)", names.join(", "))
-        } else {
-            footer::policies_line(&names, origin)
+        if self.policies.0.is_empty() {
+            return "policies: unknown".to_owned();
         }
+
+        let list = |(source, names): (&PolicySource, &Vec<String>)| {
+            format!("{} ({})", names.join(", "), source.label())
+        };
+        format!("policies: {}", self.policy_sources.iter().map(list).collect::<Vec<_>>().join("; "))
     }
 
     pub(in crate::cli::commands) fn write_text(

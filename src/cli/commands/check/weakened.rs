@@ -9,11 +9,10 @@ use super::verdicts::{ClusterVerdicts, LocatedVerdict};
 use super::{redirected, weakened_installation, weakened_world};
 use crate::api::policy::{GROUP, POLICY};
 use crate::cli::commands::review::weakening::{
-    self, ENDED_BY_FIRST_POLICY, Located, WeakenedPolicy, located, with_reason,
+    self, Located, WeakenedPolicy, located, with_reason,
 };
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::Manifest;
-use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_candidates::{PolicySource, as_enforced};
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::guard::policy::{Enforcement, Reason, Violation};
@@ -56,11 +55,6 @@ fn of_drafts(
 }
 
 impl Gate<'_> {
-    /// Returns how the weakenings count that no release before the first edition reported.
-    pub(super) fn enforcement_of_edition(&self) -> Enforcement {
-        if self.defaults().fails_on_weakening { Enforcement::Deny } else { Enforcement::Warn }
-    }
-
     /// Returns the place for a finding that has no file of its own.
     pub(super) fn project_location(&self) -> SourceLocation {
         let file = self.run.project.file.as_ref().or(self
@@ -78,7 +72,6 @@ impl Gate<'_> {
         &self,
         clusters: &[ClusterVerdicts],
         objects: &RepositoryObjects,
-        overrides: &PolicyOverride,
     ) -> anyhow::Result<Vec<LocatedVerdict>> {
         let own = identities(clusters);
         let mut pairs = Vec::new();
@@ -97,40 +90,30 @@ impl Gate<'_> {
 
         let mut policies = Vec::new();
         for (before, after) in &pairs {
-            policies.extend(self.of_written(before, after, overrides));
+            let [old, new] = [before, after].map(|cluster| located(cluster.written.manifests()));
+            policies.extend(weakening::find(&old, &new));
         }
         if is_complete {
             policies.extend(weakening::as_deployed(&self.objects.placed, &objects.placed));
         }
-        let mut policies: Vec<_> =
-            policies.into_iter().map(|policy| (policy, self.enforcement())).collect();
         for (before, after) in &pairs {
-            let found = self.of_applied(before, after).into_iter().chain(of_drafts(before, after)?);
-            policies.extend(found.map(|policy| (policy, self.enforcement_of_edition())));
+            policies.extend(self.of_applied(before, after));
+            policies.extend(of_drafts(before, after)?);
         }
         let mut names = BTreeSet::new();
-        policies
-            .retain(|(policy, _)| names.insert((policy.name().to_owned(), policy.reason.clone())));
-        let report = |(mut policy, enforcement): (WeakenedPolicy, Enforcement)| {
+        policies.retain(|policy| names.insert((policy.name().to_owned(), policy.reason.clone())));
+        let report = |mut policy: WeakenedPolicy| {
             self.base.checkout.rename(&mut policy.source.file);
-            let verdict = finding(&policy.policy, policy.violation(enforcement));
+            let verdict = finding(&policy.policy, policy.violation(Enforcement::Deny));
             LocatedVerdict::at(policy.source, verdict)
         };
         let mut found: Vec<LocatedVerdict> = policies.into_iter().map(report).collect();
 
         if is_complete {
-            found.extend(weakened_installation::find(
-                &self.objects.placed,
-                &objects.placed,
-                self.enforcement(),
-            ));
+            found.extend(weakened_installation::find(&self.objects.placed, &objects.placed));
             found.extend(weakened_world::find(self, &pairs, &objects.placed)?);
         }
-        found.extend(redirected::find(
-            &self.objects.placed,
-            &objects.placed,
-            self.enforcement_of_edition(),
-        ));
+        found.extend(redirected::find(&self.objects.placed, &objects.placed));
         found.extend(self.without_readable_base(clusters));
         found.extend(self.wider_exemptions(clusters));
         found.extend(self.weakened_project()?);
@@ -160,36 +143,10 @@ impl Gate<'_> {
             let violation = Violation {
                 message: "its file cannot be read at the base, so the change is not known to keep the policy as strict".to_owned(),
                 remedy: "if that is meant, give .firebreak.yaml a new reason, as `relaxedBecause: REASON`".to_owned(),
-                enforcement: self.enforcement_of_edition(),
+                enforcement: Enforcement::Deny,
                 ..Violation::new(Reason::PolicyWeakened)
             };
             found.push(LocatedVerdict::at(source, finding(&manifest.object, violation)));
-        }
-        found
-    }
-
-    /// Compares the policies that are named or among the checked files.
-    fn of_written(
-        &self,
-        before: &ClusterVerdicts,
-        after: &ClusterVerdicts,
-        overrides: &PolicyOverride,
-    ) -> Vec<WeakenedPolicy> {
-        let mut found = weakening::find(
-            &located(before.written.manifests()),
-            &located(after.written.manifests()),
-        );
-        // The named policies replace the deployed ones in every later check, even if those stay.
-        if overrides.replaces_cluster()
-            && self.base.project.is_some()
-            && self.base.policies != self.run.args.policy
-        {
-            let named = &self.overrides.files;
-            let earlier = if named.manifests().is_empty() { &before.policy_files } else { named };
-            found.extend(weakening::find(
-                &located(earlier.manifests()),
-                &located(overrides.files.manifests()),
-            ));
         }
         found
     }
@@ -205,7 +162,7 @@ impl Gate<'_> {
                 .find(|old| old.object == weakened.policy)
                 .map(|old| old.source);
             weakened.fate = match source {
-                Some(PolicySource::BuiltIn) => ENDED_BY_FIRST_POLICY,
+                Some(PolicySource::BuiltIn) => "is built in, and no longer applies",
                 Some(PolicySource::Cluster) => "of the snapshot no longer applies",
                 Some(PolicySource::Named | PolicySource::Repository) | None => "no longer applies",
             };

@@ -24,13 +24,9 @@ fn name(placed: &Placed) -> &str {
 }
 
 /// Reports the guards and installations that a change no longer deploys.
-pub(super) fn find(
-    base: &[Placed],
-    head: &[Placed],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
-    let mut found = by_uninstalling(base, head, enforcement);
-    found.extend(by_removing_guards(base, head, enforcement));
+pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
+    let mut found = by_uninstalling(base, head);
+    found.extend(by_removing_guards(base, head));
     found
 }
 
@@ -49,11 +45,7 @@ fn is_installation(placed: &Placed) -> bool {
 }
 
 /// Reports each part from which a change removes firebreak itself, after which no policy is enforced.
-fn by_uninstalling(
-    base: &[Placed],
-    head: &[Placed],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
+fn by_uninstalling(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
     let before: Vec<&Placed> = base.iter().filter(|placed| is_installation(placed)).collect();
     let after: Vec<&Placed> = head.iter().filter(|placed| is_installation(placed)).collect();
     // A named path counts as applied even after its deployer is gone.
@@ -76,7 +68,7 @@ fn by_uninstalling(
         }
     }
     let message = "the change uninstalls firebreak, so its cluster enforces no policy any more";
-    by_part.into_values().map(|subject| removal(subject, message, enforcement)).collect()
+    by_part.into_values().map(|subject| removal(subject, message)).collect()
 }
 
 fn applied<'p>(all: &'p [Placed], kind: &str, wanted: &str) -> Vec<&'p Placed> {
@@ -85,11 +77,7 @@ fn applied<'p>(all: &'p [Placed], kind: &str, wanted: &str) -> Vec<&'p Placed> {
 }
 
 /// Reports each guard on pods or on data that a change removes, while firebreak itself stays.
-fn by_removing_guards(
-    base: &[Placed],
-    head: &[Placed],
-    enforcement: Enforcement,
-) -> Vec<LocatedVerdict> {
+fn by_removing_guards(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
     // A configuration that has only moved leaves as many of its name.
     let removed = |kind: &str, wanted: &str| {
         let mut before = applied(base, kind, wanted);
@@ -116,19 +104,19 @@ fn by_removing_guards(
         }
     }
     let report = |((_, guarded), guard)| {
-        removal(guard, &format!("the change removes the guard on {guarded}"), enforcement)
+        removal(guard, &format!("the change removes the guard on {guarded}"))
     };
     by_guard.into_iter().map(report).collect()
 }
 
 /// Returns the finding for a removed part of firebreak, which is a warning if the base has a reason for it.
-fn removal(subject: &Placed, message: &str, enforcement: Enforcement) -> LocatedVerdict {
+fn removal(subject: &Placed, message: &str) -> LocatedVerdict {
     let violation = Violation {
         message: message.to_owned(),
         remedy: format!(
             "if that is meant, first merge this object with the annotation `{RELAXED_BECAUSE}` and a reason"
         ),
-        enforcement,
+        enforcement: Enforcement::Deny,
         ..Violation::new(Reason::PolicyWeakened)
     };
     let violation = with_reason(violation, reason_of(&subject.object));

@@ -15,8 +15,18 @@ use crate::cli::terminal::columns::short_list;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// The keys whose effect is compared, instead of their value, and those that decide nothing or carry their own reasons.
-const COMPARED_BY_EFFECT: [&str; 7] =
-    ["world", "policies", "paths", "exclude", "contexts", "acceptRisks", "relaxedBecause"];
+const COMPARED_BY_EFFECT: [&str; 10] = [
+    "world",
+    "policies",
+    "paths",
+    "exclude",
+    "contexts",
+    "acceptRisks",
+    "relaxedBecause",
+    "edition",
+    "requireWorld",
+    "requireRendered",
+];
 
 impl Gate<'_> {
     pub(super) fn weakened_project(&self) -> anyhow::Result<Vec<LocatedVerdict>> {
@@ -47,12 +57,7 @@ impl Gate<'_> {
         let report = |(key, change): (&str, String)| {
             let remedy =
                 "if that is meant, give the project file a new reason, as `relaxedBecause: REASON`";
-            self.project_finding(
-                key,
-                format!("the change may allow more: {change}"),
-                remedy,
-                self.enforcement_of_edition(),
-            )
+            self.project_finding(key, format!("the change may allow more: {change}"), remedy)
         };
         changes.into_iter().map(report).collect()
     }
@@ -115,7 +120,7 @@ impl Gate<'_> {
             new.list(&hidden)
         );
         let remedy = "merge the change of `exclude` first, in a pull request of its own, with a new reason as `relaxedBecause: REASON`";
-        self.project_finding("exclude", message, remedy, self.enforcement()).map(Some)
+        self.project_finding("exclude", message, remedy).map(Some)
     }
 
     fn project_finding(
@@ -123,12 +128,11 @@ impl Gate<'_> {
         key: &str,
         message: String,
         remedy: &str,
-        enforcement: Enforcement,
     ) -> anyhow::Result<LocatedVerdict> {
         let violation = Violation {
             message,
             remedy: remedy.to_owned(),
-            enforcement,
+            enforcement: Enforcement::Deny,
             ..Violation::new(Reason::PolicyWeakened)
         };
         // A verdict needs an object as its subject.
@@ -139,17 +143,11 @@ impl Gate<'_> {
     }
 }
 
-/// Describes the edit of a key, unless it is known to allow no more.
+/// Describes the edit of a key, if there is one.
 fn changed_setting(key: &str, old: &Project, new: &Project) -> Option<String> {
     let [from, to] = [old, new].map(|project| project.written.get(key).unwrap_or(&Value::Null));
-    let allows_no_more = match key {
-        "edition" => new.edition >= old.edition,
-        // An edition fails on what could not be judged anyway.
-        "requireWorld" | "requireRendered" => from != true || to == true || new.edition.is_some(),
-        _ => from == to,
-    };
     match (from, to) {
-        _ if allows_no_more => None,
+        _ if from == to => None,
         (_, Value::Null) => Some(format!("it removes `{key}: {from}` from the project file")),
         (Value::Null, _) => Some(format!("it sets `{key}: {to}` in the project file")),
         _ => Some(format!("it changes `{key}` in the project file from {from} to {to}")),

@@ -81,7 +81,7 @@ pub(super) fn find(
         let violation = Violation {
             message: format!("the change allows more: {}", short_list(edit.changes)),
             remedy,
-            enforcement: gate.enforcement_of_edition(),
+            enforcement: Enforcement::Deny,
             ..Violation::new(Reason::PolicyWeakened)
         };
         let source =

@@ -5,12 +5,11 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::shop::{CLUSTER, DATABASE, PRIMARY, data_policy, deletion_review, kill_review, read};
+use super::shop::{CLUSTER, DATABASE, PRIMARY, deletion_review, kill_review, read};
 use crate::admit::{Context, admit};
 use crate::api::history::{HistoryPage, HistoryPageSpec};
 use crate::base::object::Object;
 use crate::cli::commands::ui::Source;
-use crate::cli::inputs::DEFAULT_POLICIES;
 use crate::cli::inputs::examples::{self, now};
 use crate::cli::inputs::manifest::ManifestSet;
 use crate::cli::inputs::policies::PolicyOverride;
@@ -48,12 +47,11 @@ fn reviews() -> anyhow::Result<Vec<Value>> {
 pub(super) fn source() -> anyhow::Result<Source> {
     let [history, suite, chaos] = ["demo/history.yaml", "demo/suite.yaml", "demo/chaos.yaml"]
         .map(|name| asset(name).unwrap_or_default());
-    let keep_data = data_policy()?.value().to_string();
     // The history's RestoreTest names its database by UID, which the shop leaves out.
     let orders = "kind: Cluster\nmetadata: {name: orders-db,";
     let cluster = CLUSTER.replace(orders, &format!("{orders} uid: example-orders-db,"));
     let mut all = ManifestSet::default();
-    for text in [DEFAULT_POLICIES, keep_data.as_str(), cluster.as_str(), suite, chaos] {
+    for text in [cluster.as_str(), suite, chaos] {
         all.manifests.extend(read(text)?);
     }
     for manifest in read(history)? {
@@ -62,7 +60,7 @@ pub(super) fn source() -> anyhow::Result<Source> {
     let objects: Vec<Object> =
         all.manifests.iter().map(|manifest| manifest.object.clone()).collect();
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
-    let policies = PolicySet::in_force(objects.iter());
+    let policies = PolicySet::of_cluster(&objects);
     let mut page = HistoryPageSpec::default();
     let mut submitted = Vec::new();
     let mut time = now();

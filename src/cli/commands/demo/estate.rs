@@ -3,7 +3,6 @@
 use std::io::Write;
 use std::sync::Arc;
 
-use super::default_policies;
 use crate::admit::{Context, admit};
 use crate::base::request::{Request, User};
 use crate::cli::commands::risks::RisksReport;
@@ -11,6 +10,7 @@ use crate::cli::inputs::examples::{now, require_all, world};
 use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::records::RecordParser;
 use crate::cli::report::templates::asset;
+use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Inventory, Origin};
 
 pub(super) fn show(out: &mut dyn Write) -> anyhow::Result<()> {
@@ -26,7 +26,7 @@ pub(super) fn show(out: &mut dyn Write) -> anyhow::Result<()> {
     writeln!(out, "\n`firebreak risks` on the example cluster, with made-up runs:\n")?;
     RisksReport::of(&inventory, &records, "", now(), &[]).write_overview(out)?;
     writeln!(out, "\n`firebreak check` on a suite for its PostgreSQL databases:\n\n{suite}")?;
-    let policies = default_policies(None)?;
+    let policies = PolicySet::built_in().clone();
     for manifest in read(suite)? {
         let request = Request::create(manifest.object, User::default());
         let verdict = admit(Context::preview(&inventory, &policies), &request, now()).verdict;

@@ -19,9 +19,7 @@ use tokio::sync::watch;
 
 use crate::admit::view::View;
 use crate::base::object::Object;
-use crate::cli::inputs::DEFAULT_POLICIES;
-use crate::cli::inputs::examples::{Example, Expectation, NOW, examples, now, require_all, world};
-use crate::cli::inputs::manifest::ManifestReader;
+use crate::cli::inputs::examples::{Example, Expectation, NOW, examples, now, world};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::style::Paint;
 use crate::cluster::tls::EphemeralCa;
@@ -131,25 +129,12 @@ fn denied_example() -> anyhow::Result<Value> {
 }
 
 fn validating_webhook(objects: &[Object]) -> anyhow::Result<ValidatingWebhook> {
-    let policies = default_policies(Some(shop::data_policy()?))?;
+    let policies = PolicySet::built_in().clone();
     let view = View {
         inventory: Inventory::from_objects(objects, Origin::Recorded).into(),
         policies: policies.into(),
     };
     Ok(ValidatingWebhook::new(Arc::new(view), Arc::new(now)))
-}
-
-/// Compiles the built-in default policies, and another one.
-fn default_policies(more: Option<Object>) -> anyhow::Result<PolicySet> {
-    let reading = ManifestReader::default().read_text("policies/default.yaml", DEFAULT_POLICIES);
-    let mut policies: Vec<Object> = require_all(reading)?.into_iter().map(|m| m.object).collect();
-    policies.extend(more);
-    PolicySet::compile(&policies).map_err(|problems| {
-        anyhow::anyhow!(
-            "policies/default.yaml: {}",
-            problems.first().map_or_else(String::new, ToString::to_string)
-        )
-    })
 }
 
 async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Result<Outcome> {

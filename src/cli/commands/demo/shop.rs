@@ -3,7 +3,6 @@
 use anyhow::Context as _;
 use serde_json::{Value, json};
 
-use crate::api::policy::{GROUP, POLICY, VERSION};
 use crate::base::object::Object;
 use crate::cli::inputs::examples::{require_all, review};
 use crate::cli::inputs::manifest::{Manifest, ManifestReader};
@@ -19,14 +18,6 @@ pub(super) fn read(text: &str) -> anyhow::Result<Vec<Manifest>> {
 
 pub(super) fn objects() -> anyhow::Result<Vec<Object>> {
     Ok(read(CLUSTER)?.into_iter().map(|manifest| manifest.object).collect())
-}
-
-/// Returns the policy that the demo adds to the built-in ones.
-pub(super) fn data_policy() -> anyhow::Result<Object> {
-    Ok(Object::new(json!({
-        "apiVersion": format!("{GROUP}/{VERSION}"), "kind": POLICY, "metadata": {"name": "keep-data"},
-        "spec": {"protects": {"databases": ["*"]}, "deletions": {"require": "Confirmation", "evenIfDataStays": true}},
-    }))?)
 }
 
 /// Returns the request to kill one member of the orders database, or one of its replicas.

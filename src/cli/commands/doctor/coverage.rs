@@ -17,8 +17,7 @@ use crate::model::inventory::{
 
 pub(super) const VIEWER: &str = "list what the ClusterRole firebreak-viewer allows";
 
-const STARTER: &str = "draft policies with `firebreak init policy --context --edition 2027 > policy.yaml`, and follow the steps in that file";
-const LIMIT_DATABASES: &str = "apply the policy for databases that `firebreak init policy --context` drafts, with `enforcement: Deny`";
+const LIMIT_DATABASES: &str = "apply the policies that `firebreak init policy` drafts";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
     let mut findings: Vec<Finding> = emergency_stops(observed).collect();
@@ -34,14 +33,14 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
             error,
             VIEWER,
         )),
-        None => findings.extend(policy_set(&set)),
+        None => findings.extend(invalid_policies(&set)),
     }
     if !errors.is_empty() {
         return findings;
     }
     findings.extend(set.policies().iter().map(|it| policy(it, observed, inventory)));
     findings.extend(only_reported(&set, inventory));
-    findings.extend((!set.is_empty()).then(|| teams(&set, inventory)));
+    findings.push(teams(&set, inventory));
     let before = findings.len();
     for (_, group) in inventory.groups() {
         let found = group.database.as_deref().filter(|_| !group.is_scratch);
@@ -144,40 +143,36 @@ fn denies(policy: &Policy) -> bool {
     policy.enforcement == Enforcement::Deny
 }
 
-fn policy_set(set: &PolicySet) -> Option<Finding> {
-    let check = Check::Policies;
-    if set.is_empty() {
-        let none = check
-            .finding(Status::Problem, "there is no BlastRadiusPolicy, so all chaos is admitted");
-        Some(none.fix(STARTER))
-    } else if !set.broken().is_empty() {
-        let invalid = check.finding(Status::Problem, "a policy is invalid, so all chaos is denied");
-        let problems = set.broken().iter().map(ToString::to_string);
-        Some(invalid.details(problems).fix("correct or delete the policy"))
-    } else {
-        None
+fn invalid_policies(set: &PolicySet) -> Option<Finding> {
+    if set.broken().is_empty() {
+        return None;
     }
+
+    let invalid =
+        Check::Policies.finding(Status::Problem, "a policy is invalid, so all chaos is denied");
+    let problems = set.broken().iter().map(ToString::to_string);
+    Some(invalid.details(problems).fix("correct or delete the policy"))
 }
 
 fn policy(policy: &Policy, observed: &Observation, inventory: &Inventory) -> Finding {
     let groups = inventory.groups().map(|(_, group)| group);
     let covered = groups.filter(|it| policy.protects.covers(it, &[], inventory));
     let (databases, workloads): (Vec<_>, Vec<_>) = covered.partition(|it| it.database.is_some());
-    let title = format!("{} ({:?})", policy.name, policy.enforcement);
+    let mut stored = observed.cluster.all(GROUP, POLICY);
+    let is_built_in = stored.all(|object| object.reference().name != policy.name);
+    let origin = if is_built_in { "built in, " } else { "" };
+    let title = format!("{} ({origin}{:?})", policy.name, policy.enforcement);
     if databases.is_empty() && workloads.is_empty() {
         let idle = Check::Policies
             .finding(Status::Note, format!("{title} protects nothing that runs now"));
         return idle.fix("if it should, check its spec.protects");
     }
-    let mut objects = observed.cluster.all(GROUP, POLICY);
-    let object = objects.find(|it| it.reference().name == policy.name);
-    let conditions = object.and_then(|it| it.value().pointer("/spec/matchConditions/0"));
     let message = format!(
         "{title} {} {} and {}{}",
         if denies(policy) { "protects" } else { "only reports on" },
         counted(databases.len(), "database"),
         counted(workloads.len(), "other workload"),
-        conditions.map_or("", |_| ", where its match conditions hold"),
+        if policy.is_conditional() { "; chaos only where its match conditions hold" } else { "" },
     );
     let names = databases.iter().chain(&workloads).map(ToString::to_string);
     let status = if denies(policy) { Status::Ok } else { Status::Note };
@@ -360,12 +355,9 @@ mod tests {
     }
 
     #[test]
-    fn missing_invalid_or_lenient_policies_are_found() {
-        Observation::with([]).assert_finds(
-            Check::Policies,
-            Status::Problem,
-            "no BlastRadiusPolicy",
-        );
+    fn built_in_invalid_and_lenient_policies_are_found() {
+        let plain = Observation::with([pod("shop", "web", "web")]);
+        plain.assert_finds(Check::Policies, Status::Ok, "baseline (built in, Deny) protects");
         let invalid = Observation::with([policy(&json!({"unknown": 1}))]);
         invalid.assert_finds(Check::Policies, Status::Problem, "is invalid");
         let lenient = Observation::with([policy(&json!({"enforcement": "Audit"}))]);
@@ -389,7 +381,7 @@ mod tests {
         protected.assert_finds(
             Check::Policies,
             Status::Ok,
-            "first (Deny) protects 1 database and 0",
+            "baseline (Deny) protects 1 database and 0",
         );
         let elsewhere = with(
             ["replica", "primary"],

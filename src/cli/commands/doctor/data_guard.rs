@@ -5,7 +5,6 @@ use super::report::{Check, Finding, Status};
 use super::webhook::{GET_CONFIGURATIONS, REINSTALL, fix_guard};
 use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::watch::policies;
-use crate::guard::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::guard::deletion::{owner_plural, unguarded_owners};
 use crate::guard::policy::{Enforcement, PolicySet};
 use crate::model::inventory::{
@@ -63,7 +62,6 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Finding {
     malfunction(observed, webhooks)
         .or_else(|| open_owner(webhooks, &policies, inventory))
         .or_else(|| unkept_volume(&policies, inventory))
-        .or_else(|| standing_confirmation(&policies, inventory))
         .or_else(|| leftover_volumes(&policies, inventory))
         .unwrap_or_else(|| coverage(&policies, inventory))
 }
@@ -85,7 +83,7 @@ fn malfunction(observed: &Observation, webhooks: &[Webhook]) -> Option<Finding> 
         );
     }
     match &observed.data_dry_run {
-        DryRun::Denied | DryRun::DeniedWithoutPing => None,
+        DryRun::Denied | DryRun::DeniedByEarlierRelease => None,
         DryRun::NotSent(error) => Some(check.not_verified(UNKNOWN, error, "create emergencystops")),
         DryRun::Admitted | DryRun::CallFailed(..) => {
             let message = format!(
@@ -202,24 +200,6 @@ fn leftover_volumes(policies: &PolicySet, inventory: &Inventory) -> Option<Findi
         ),
     );
     Some(finding.fix("`firebreak backups --volumes -o wide` prints the commands that give each its first reclaim policy back"))
-}
-
-fn standing_confirmation(policies: &PolicySet, inventory: &Inventory) -> Option<Finding> {
-    let confirmed = databases(inventory).filter(|(id, group, _)| {
-        let rules = || policies.deletion_rules(group, inventory);
-        let of_namespace = inventory
-            .namespace(&group.namespace)
-            .is_some_and(|own| own.annotations.contains_key(CONFIRM));
-        (of_namespace || Confirmation::of(None, *id, inventory).is_given)
-            && rules().next().is_some()
-            && rules().all(|(_, rule)| rule.max_confirmation_age.is_none())
-    });
-    let names = Some(short_list(confirmed.map(|(_, group, _)| group.to_string())))
-        .filter(|names| !names.is_empty())?;
-    let finding = Check::Data.finding(Status::Warning, format!("these can be deleted at any time, because they or their namespaces have a confirmation that does not lapse: {names}"));
-    Some(finding.fix(format!(
-        "remove the annotation {CONFIRM}, or set deletions.maxConfirmationAge in the policy"
-    )))
 }
 
 /// Says which databases the registered guard protects.

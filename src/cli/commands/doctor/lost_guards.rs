@@ -8,12 +8,13 @@ use serde_json::json;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status};
 use crate::api::history::intervention::{Area, EndedGuard, Intervention};
+use crate::api::policy::{GROUP, POLICY};
 use crate::base::calendar::format_duration;
 use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
 use crate::cluster::k8s::record_pages::{records_of, selector_after};
 use crate::cluster::k8s::stored_runs::firebreak_ref;
-use crate::guard::policy::PolicySet;
+use crate::guard::policy::{PolicySet, built_in_policy};
 use crate::model::assessment::age_of;
 use crate::model::inventory::{Group, Inventory, Keeping};
 use crate::run::history::HISTORY_PAGE;
@@ -92,6 +93,10 @@ pub(super) fn check(
         }) {
             continue;
         }
+        // To replace a built-in policy is the way to watch first or to leave namespaces out. The stored one shows that.
+        if is_unchanged_replacement(observed, object) {
+            continue;
+        }
         let open: Vec<String> = ended_guards.iter().filter_map(still_open).collect();
         if !open.is_empty() {
             let message = format!(
@@ -109,6 +114,15 @@ pub(super) fn check(
     }
     findings.extend(unguarded_released_volumes(inventory, policies));
     findings
+}
+
+/// Whether the history's name of an object is that of a policy which replaces a built-in one, and was never updated.
+fn is_unchanged_replacement(observed: &Observation, object: &str) -> bool {
+    observed.cluster.all(GROUP, POLICY).any(|policy| {
+        policy.reference().to_string() == object
+            && built_in_policy(&policy.reference().name).is_some()
+            && policy.value()["metadata"]["generation"] == 1
+    })
 }
 
 fn unguarded_released_volumes(inventory: &Inventory, policies: &PolicySet) -> Option<Finding> {

@@ -30,13 +30,12 @@ pub(super) fn check_overrides(
     inventory: &Inventory,
     policies: &PolicySet,
 ) -> Vec<Finding> {
-    let status = if observed.requires_every_guard { Status::Problem } else { Status::Warning };
     policies
         .overrides(inventory, observed.now)
         .into_iter()
         .map(|own| {
             Check::Overrides
-                .finding(status, own.to_string())
+                .finding(Status::Problem, own.to_string())
                 .fix(format!("when the work is done, run `{}`", own.end_command()))
         })
         .collect()

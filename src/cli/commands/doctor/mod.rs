@@ -12,6 +12,7 @@ mod observe;
 mod webhook;
 mod coverage;
 mod data_guard;
+mod baseline;
 mod protection;
 mod lost_guards;
 mod maintenance;
@@ -22,13 +23,13 @@ mod permissions;
 mod stops;
 mod confinement;
 mod ports;
+mod upgrade;
 mod rollback;
 
 use std::io::Write;
 
 use clap::Args;
 
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
 use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -49,11 +50,12 @@ pub(crate) struct DoctorArgs {
     /// Check only whether stored objects would stop a rollback to this version, which must be the previous release
     #[arg(long, value_parser = Release::parse, value_name = "VERSION")]
     rollback_to: Option<Release>,
+    /// List only what this release would deny among the live objects. Run it before you upgrade or install
+    #[arg(long, conflicts_with = "rollback_to")]
+    upgrade: bool,
     /// Show every finding in full, also those that are ok
     #[arg(long, short)]
     verbose: bool,
-    #[command(flatten)]
-    edition: EditionArgs,
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: Format,
@@ -63,20 +65,20 @@ pub(crate) struct DoctorArgs {
 
 impl DoctorArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let observed = observe::observe(&self.live, self.namespace.as_deref(), self.edition)?;
+        let observed = observe::observe(&self.live, self.namespace.as_deref())?;
         let findings = match &self.rollback_to {
             Some(release) => rollback::check(&observed.stored, release),
+            None if self.upgrade => upgrade::check(&observed),
             None => diagnose(&observed),
         };
-        let protection = self.rollback_to.is_none().then(|| Protection::of(&observed, &findings));
+        let is_diagnosis = self.rollback_to.is_none() && !self.upgrade;
+        let protection = is_diagnosis.then(|| Protection::of(&observed, &findings));
         let mut report = DoctorReport::new(observed.namespace, protection, findings);
         report.add_flags(&ClusterFlags::of(&self.live));
         match self.format {
-            Format::Text => write!(
-                out,
-                "{}",
-                sanitize_text(&report.text(self.verbose || self.rollback_to.is_some()))
-            )?,
+            Format::Text => {
+                write!(out, "{}", sanitize_text(&report.text(self.verbose || !is_diagnosis)))?
+            }
             Format::Json => crate::cli::report::write(out, &report)?,
         }
         Ok(report.outcome())
@@ -102,10 +104,9 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
         findings.push(data_guard::check(observed, &inventory));
         findings.extend(maintenance::check_overrides(observed, &inventory, &policies));
         // What restores a guard is the first advice.
-        let mut of_guards = lost_guards::check(observed, &inventory, &policies);
-        if observed.requires_every_guard {
-            of_guards.extend(protection::missing_guards(observed, &findings));
-        }
+        let mut of_guards = baseline::check(observed, &inventory, &policies);
+        of_guards.extend(lost_guards::check(observed, &inventory, &policies));
+        of_guards.extend(protection::missing_guards(observed, &findings));
         findings.splice(..0, of_guards);
     }
     findings
@@ -113,7 +114,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
 
 impl HasInputs for DoctorArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs { edition: Some(&mut self.edition), ..Inputs::of_live(&mut self.live) }
+        Inputs::of_live(&mut self.live)
     }
 }
 

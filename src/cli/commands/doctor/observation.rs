@@ -54,8 +54,6 @@ pub(super) struct Observation {
     pub(super) stored: StoredObjects,
     /// The recent entries of the history that may show the removal of a guard.
     pub(super) interventions: Result<Vec<Intervention>, String>,
-    /// Whether a guard that is missing is a problem.
-    pub(super) requires_every_guard: bool,
 }
 
 /// One webhook of a configuration.
@@ -152,7 +150,6 @@ mod tests {
                 is_confined: Ok(true),
                 stored: StoredObjects::default(),
                 interventions: Ok(Vec::new()),
-                requires_every_guard: false,
             }
         }
 
@@ -177,7 +174,7 @@ mod tests {
     }
 
     pub(in crate::cli::commands::doctor) fn policy(spec: &Value) -> Value {
-        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "first"}, "spec": spec})
+        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"}, "spec": spec})
     }
 
     /// Returns a ready pod that runs as the ServiceAccount of the same name.

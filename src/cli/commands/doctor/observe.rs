@@ -21,12 +21,11 @@ use super::observation::{DryRun, Observation, StopDryRuns, Webhook};
 use super::{confinement, lost_guards, ports, rollback, stops};
 use crate::admit::ping;
 use crate::admit::ping::DRY_RUN_NAME;
-use crate::api::policy::{BlastRadiusPolicy, GROUP, POLICY, VERSION};
+use crate::api::policy::{BlastRadiusPolicy, GROUP, VERSION};
 use crate::api::stop::EmergencyStop;
 use crate::base::request::User;
 use crate::base::yaml;
 use crate::chaos::Accounts;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::webhook_state::{deleted_resources, policy_ping, stop_ping};
@@ -46,7 +45,6 @@ const MAX_CONCURRENT_REVIEWS: usize = 32;
 pub(super) fn observe(
     live: &LiveClusterArgs,
     namespace: Option<&str>,
-    edition: EditionArgs,
 ) -> anyhow::Result<Observation> {
     let (served, cluster) = list_cluster(live)?;
     // Requests that need no other's result are sent together, because a slow API server delays each.
@@ -85,7 +83,6 @@ pub(super) fn observe(
             Box::pin(lost_guards::recent_interventions(&dynamic, now)),
         );
         let [policy_dry_run, data_dry_run, eviction_dry_run] = dry_runs;
-        let defaults = edition.or_of(cluster.all(GROUP, POLICY)).defaults();
         Observation {
             deployment: deployment.ok().flatten(),
             now,
@@ -103,7 +100,6 @@ pub(super) fn observe(
             stop_dry_runs: of_account.1,
             stored,
             interventions,
-            requires_every_guard: defaults.requires_every_guard,
             namespace,
             served,
             cluster,
@@ -308,6 +304,6 @@ mod tests {
             assert_eq!(DryRun::classify(Some(error.to_owned())), DryRun::NotSent(error.to_owned()));
         }
         let older = r#"admission webhook "write.policy.firebreak.dev" denied the request: invalid"#;
-        assert_eq!(DryRun::classify(Some(older.to_owned())), DryRun::DeniedWithoutPing);
+        assert_eq!(DryRun::classify(Some(older.to_owned())), DryRun::DeniedByEarlierRelease);
     }
 }

@@ -7,11 +7,12 @@ use super::coverage::VIEWER;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
 use super::webhook::REINSTALL;
-use crate::api::policy::edition::with_edition_defaults;
+use crate::api::policy::edition::effective_spec;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::request::User;
 use crate::base::shell::shell_quote;
 use crate::chaos::{self, Permission, Rule};
+use crate::guard::policy::with_built_in;
 use crate::model::inventory::Inventory;
 use crate::run::enabling;
 use crate::run::sanctioned::is_restore_drill;
@@ -99,10 +100,8 @@ fn stops(observed: &Observation, granted: &Granted) -> Finding {
     let fix = "set the chart value rbac.stopChaos=true, or copy the ClusterRole and ClusterRoleBinding firebreak-stops from manifests/rbac.yaml into your own manifests";
     let message =
         "an EmergencyStop would deny new chaos, but firebreak could not end all live chaos";
-    let mut policies = observed.cluster.all(GROUP, POLICY);
-    let finding = match policies
-        .find(|policy| with_edition_defaults(policy).value()["spec"]["onBreach"] == "Abort")
-    {
+    let mut policies = with_built_in(observed.cluster.all(GROUP, POLICY)).into_iter();
+    let finding = match policies.find(|policy| effective_spec(policy)["onBreach"] == "Abort") {
         Some(policy) => Check::Stops
             .finding(
                 Status::Problem,

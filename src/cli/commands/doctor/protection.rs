@@ -4,15 +4,14 @@ use std::fmt::{self, Display};
 
 use serde::Serialize;
 
-use super::data_guard;
 use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status, counted};
+use super::{baseline, data_guard};
 use crate::api::history::intervention::Area;
 use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, GroupId, Inventory};
 
-const TURN_ON: &str = "turn every guard on: upgrade the release with `--reset-then-reuse-values --set webhooks.guardPods=true,webhooks.guardData=true`, or apply all of manifests/install.yaml";
-const DRAFT: &str = "apply the draft policies, which deny nothing yet: `firebreak init policy --context --edition 2027 | kubectl apply --filename -`";
+const TURN_ON: &str = "turn every guard on: upgrade the release with `--reset-then-reuse-values --set webhooks.guardPods=true,webhooks.guardData=true`, or apply manifests/install.yaml";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
 enum State {
@@ -64,7 +63,9 @@ impl Area {
         match self.webhooks(observed) {
             (Ok(webhooks), _) if webhooks.is_empty() => Some(State::Off),
             (_, DryRun::Admitted | DryRun::CallFailed(..)) => Some(State::NotWorking),
-            (Err(_), _) | (_, DryRun::NotSent(_)) => Some(State::NotVerified),
+            (Err(_), _) | (_, DryRun::NotSent(_) | DryRun::DeniedByEarlierRelease) => {
+                Some(State::NotVerified)
+            }
             _ if self == Self::Chaos && has(Check::Webhook, Status::Problem) => {
                 Some(State::NotWorking)
             }
@@ -151,7 +152,7 @@ pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Ve
     let missing = guards.iter().filter_map(|guard| {
         let fix = match guard.state {
             State::Off => TURN_ON,
-            State::NoPolicy if guard.overridden == 0 => DRAFT,
+            State::NoPolicy if guard.overridden == 0 => baseline::RESTORE,
             State::Enforced
             | State::Partial
             | State::Watched
@@ -159,8 +160,7 @@ pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Ve
             | State::NotWorking
             | State::NotVerified => return None,
         };
-        let message =
-            format!("the edition requires the guard on {}, and it is {guard}", guard.area.name());
+        let message = format!("{} is {guard}", guard.area.name());
         Some(Check::Guards.finding(Status::Problem, message).fix(fix))
     });
     missing.collect()
@@ -169,20 +169,12 @@ pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Ve
 fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> String {
     let has = |state| guards.iter().any(|guard| guard.state == state);
     let first = |status| findings.iter().find(|finding| finding.status == status);
-    let failed = first(Status::Problem)
-        .or_else(|| first(Status::NotVerified))
-        .or_else(|| findings.iter().find(|finding| finding.check == Check::Overrides));
+    let failed = first(Status::Problem).or_else(|| first(Status::NotVerified));
     if let Some(Finding { check: Check::Guards, fix: Some(fix), .. }) = failed {
         return fix.clone();
     }
-    if failed.is_some_and(|finding| finding.check == Check::Policies) && policies.is_empty() {
-        return DRAFT.to_owned();
-    }
     if let Some(Finding { check, message, .. }) = failed {
         return format!("see \"{}\" below: {message}", check.heading());
-    }
-    if has(State::Off) {
-        return TURN_ON.to_owned();
     }
     if has(State::Watched) || guards.iter().any(|guard| guard.watched > 0) {
         return enforce(policies);
@@ -302,7 +294,7 @@ mod tests {
         let conditions = json!([{"name": "never", "expression": "false"}]);
         for (changes, states, text) in [
             (json!({}), [Enforced; 3], "enforced for 1 of 1 database"),
-            (json!({"enforcement": "Audit"}), [Watched; 3], "patch blastradiuspolicies first "),
+            (json!({"enforcement": "Audit"}), [Watched; 3], "patch blastradiuspolicies baseline "),
             (
                 json!({"deletions": {"require": "Backup", "enforcement": "Warn"}}),
                 [Enforced, Enforced, Watched],
@@ -333,8 +325,6 @@ mod tests {
             [State::Enforced, State::NoPolicy, State::Enforced],
             "OPEN for 1 of 1 database, because of an override",
         );
-        observed.assert_finds(Check::Overrides, Status::Warning, "a failing disk");
-        observed.requires_every_guard = true;
         observed.assert_finds(Check::Overrides, Status::Problem, "a failing disk");
     }
 
@@ -361,12 +351,10 @@ mod tests {
     }
 
     #[test]
-    fn missing_guard_is_a_problem_only_under_the_edition() {
+    fn missing_guard_is_a_problem() {
         let mut observed = guarded("Delete", &json!({}));
         observed.deletion_webhooks = Ok(Vec::new());
-        assert!(diagnose(&observed).iter().all(|finding| finding.status != Status::Problem));
-        observed.requires_every_guard = true;
-        observed.assert_finds(Check::Guards, Status::Problem, "guard on maintenance");
+        observed.assert_finds(Check::Guards, Status::Problem, "maintenance is not guarded");
     }
 
     #[test]

@@ -37,6 +37,7 @@ pub(super) enum Check {
     Deletions,
     Data,
     Overrides,
+    Upgrade,
     Rollback,
 }
 

@@ -17,7 +17,7 @@ use super::report::{Check, Finding, Status};
 use crate::api::crds::spec_schema;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY, VERSION};
 use crate::base::object::{Field, Object};
-use crate::guard::policy::WORKLOAD_KINDS;
+use crate::guard::policy::{BASELINE, WORKLOAD_KINDS};
 use crate::model::inventory::{families, shipped_profiles};
 
 /// The kinds that users write: the kind, its plural, and the effect of what a release does not know.
@@ -122,6 +122,9 @@ pub(super) fn check(stored: &StoredObjects, release: &Release) -> Vec<Finding> {
             findings.push(finding.details(obstacles).fix(fix));
         }
     }
+    if stored.errors.is_empty() {
+        findings.extend(lost_baseline(stored, version));
+    }
     findings.extend(stored.errors.iter().map(|error| {
         Check::Rollback.not_verified("failed to list a kind", error, "list it in all namespaces")
     }));
@@ -129,6 +132,42 @@ pub(super) fn check(stored: &StoredObjects, release: &Release) -> Vec<Finding> {
         findings.push(nothing_found(version));
     }
     findings
+}
+
+/// The previous release applies no built-in policy in a cluster.
+fn lost_baseline(stored: &StoredObjects, version: &str) -> Option<Finding> {
+    let is_baseline =
+        |object: &Object| object.is(GROUP, POLICY) && object.reference().name == BASELINE;
+    if stored.objects.iter().any(is_baseline) {
+        return None;
+    }
+
+    let message = format!("in {version}, the built-in policies would no longer guard the cluster");
+    let fix = "store them first: `firebreak init policy | kubectl apply --filename -`";
+    Some(Check::Rollback.finding(Status::Problem, message).fix(fix))
+}
+
+/// Describes what the previous release demands of a policy besides its schema.
+fn policy_obstacles(policy: &Object) -> Vec<String> {
+    let spec = &policy.value()["spec"];
+    let mut found = Vec::new();
+
+    if spec["edition"].is_null()
+        && spec["deletions"].is_object()
+        && spec["deletions"]["require"].is_null()
+    {
+        found.push("spec.deletions needs the field require".to_owned());
+    }
+
+    let guards_data = spec["edition"].is_number()
+        || spec["deletions"].is_object()
+        || spec["updates"]["whenHarmful"] == "Deny";
+    if guards_data && spec["matchConditions"][0].is_object() {
+        found.push(
+            "a policy with spec.matchConditions cannot guard deletions or updates".to_owned(),
+        );
+    }
+    found
 }
 
 fn nothing_found(version: &str) -> Finding {
@@ -154,6 +193,9 @@ impl Release {
         // A release ignores unknown fields in a status, but fails to parse unknown values.
         validator.visit(&schema["properties"]["status"], &status, false);
         let mut found = validator.found;
+        if kind == POLICY {
+            found.extend(policy_obstacles(object));
+        }
 
         // The schemas accept any name in these two lists.
         let databases = spec.get("protects").get("databases").items();

@@ -70,8 +70,14 @@ pub(super) fn fix_guard(observed: &Observation) -> &'static str {
 
 fn reachability(observed: &Observation) -> Finding {
     match &observed.policy_dry_run {
-        DryRun::Denied | DryRun::DeniedWithoutPing => Check::Webhook
+        DryRun::Denied => Check::Webhook
             .finding(Status::Ok, "the webhook responds: it denied a dry run, as it must"),
+        DryRun::DeniedByEarlierRelease => Check::Webhook
+            .finding(
+                Status::Problem,
+                "the server is of an earlier release, which applies no built-in policy and has other defaults",
+            )
+            .fix("see what would change with `firebreak doctor --upgrade`, and then upgrade it as in docs/upgrading.md"),
         DryRun::Admitted => Check::Webhook
             .finding(
                 Status::Problem,
@@ -183,7 +189,7 @@ fn certificate(observed: &Observation, webhooks: &[Webhook]) -> Finding {
         _ if remaining < MIN_CA_VALIDITY => {
             bad(Status::Warning, format!("the CA expires on {date}"))
         }
-        DryRun::Denied | DryRun::DeniedWithoutPing => Check::Certificate.finding(
+        DryRun::Denied | DryRun::DeniedByEarlierRelease => Check::Certificate.finding(
             Status::Ok,
             format!("the API server accepts the serving certificate; its CA is valid until {date}"),
         ),
@@ -200,7 +206,7 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
     let check = Check::Deletions;
     let unknown = "it is unknown whether pod deletions are judged";
     match (&observed.eviction_dry_run, &observed.deletion_webhooks) {
-        (DryRun::Denied | DryRun::DeniedWithoutPing, _) => check.finding(
+        (DryRun::Denied | DryRun::DeniedByEarlierRelease, _) => check.finding(
             Status::Ok,
             "deletions and evictions of pods are judged: the webhook denied a dry run of an eviction",
         ),
@@ -209,9 +215,6 @@ pub(super) fn check_deletions(observed: &Observation) -> Finding {
             .finding(Status::Note, "deletions and evictions of pods are not judged")
             .fix("set the chart value webhooks.guardPods=true, or apply your manifests with manifests/guard-pods.yaml"),
         (DryRun::NotSent(error), Ok(_)) => check.not_verified(unknown, error, "create pods/eviction"),
-        (_, Ok(_)) if observed.policy_dry_run == DryRun::DeniedWithoutPing => check
-            .finding(Status::NotVerified, "firebreak-deletions exists, but the server is too old to confirm that it is called")
-            .fix("upgrade the server to the version of this command"),
         (DryRun::Admitted | DryRun::CallFailed(..), Ok(_)) => check
             .finding(Status::Problem, "firebreak-deletions exists, but the webhook did not deny a dry run of an eviction")
             .fix(fix_guard(observed)),
@@ -276,8 +279,8 @@ mod tests {
         observed.assert_finds(Check::Deletions, Status::Note, "not judged");
         observed.deletion_webhooks = observed.webhooks.clone();
         observed.assert_finds(Check::Deletions, Status::Problem, "did not deny");
-        observed.policy_dry_run = DryRun::DeniedWithoutPing;
-        observed.assert_finds(Check::Deletions, Status::NotVerified, "too old");
+        observed.policy_dry_run = DryRun::DeniedByEarlierRelease;
+        observed.assert_finds(Check::Webhook, Status::Problem, "earlier release");
         observed.eviction_dry_run = DryRun::Denied;
         observed.assert_finds(Check::Deletions, Status::Ok, "are judged");
     }

@@ -22,7 +22,6 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::base::yaml;
 use crate::chaos::Experiment;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::list_errors::ClusterForbidden;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_search::unread_policies;
@@ -70,15 +69,10 @@ pub(in crate::cli) struct ExemptArgs {
     inputs: InputArgs,
     #[command(flatten)]
     repository: RepositoryArgs,
-    /// Files or directories with policies and exemptions to use instead of those in the world or
-    /// live cluster
+    /// Files or directories with policies and exemptions to apply besides those of the cluster and the
+    /// built-in ones
     #[arg(long)]
     policy: Vec<String>,
-    /// Files or directories with policies to use in addition. Each replaces only the one of its name
-    #[arg(long, value_name = "POLICY")]
-    add_policy: Vec<String>,
-    #[command(flatten)]
-    edition: EditionArgs,
     #[arg(skip)]
     project_settings: Box<Project>,
     #[command(flatten)]
@@ -145,15 +139,8 @@ impl ExemptArgs {
 
     /// Prints an Exemption for each denied object, after judging the object again with it.
     fn draft(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        if let Err(placeholder) = self.reject_placeholder() {
-            if self.edition.defaults().is_strict {
-                return Err(placeholder);
-            }
-            print_diagnostic(&format!("warning: {placeholder}"));
-        }
-        let overrides =
-            PolicyOverride::read_with_added(&self.policy, &self.add_policy, self.edition)?
-                .expecting_sync(true);
+        self.reject_placeholder()?;
+        let overrides = PolicyOverride::read(&self.policy)?.expecting_sync(true);
         let user = self.submitter.user();
         let options = overrides.read_options();
         let mut objects = self.inputs.read_repository(&self.repository, &self.paths)?;
@@ -175,7 +162,7 @@ impl ExemptArgs {
             let given = overrides.with_repository(cluster.own_policies.clone(), has_cluster);
             let loaded = &mut cluster.loaded;
             let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted))?;
-            for remark in selection.remarks(has_cluster) {
+            for remark in selection.remarks() {
                 print_diagnostic(&remark);
             }
             loaded.now = Timestamp::from_second(loaded.now.as_second())?;
@@ -187,9 +174,7 @@ impl ExemptArgs {
             );
         }
         let outcome = self.write_drafts(&worlds, out)?;
-        if self.edition.defaults().baseline.is_some()
-            && let Some(warning) = unread_policies(&self.project_settings, &self.paths)
-        {
+        if let Some(warning) = unread_policies(&self.project_settings, &self.paths) {
             print_diagnostic(&warning);
         }
         if !has_cluster {
@@ -255,8 +240,7 @@ impl ExemptArgs {
         if denied == 0 && unjudged.is_empty() {
             print_diagnostic("no object is denied, so no Exemption is needed");
         }
-        let failures = if self.edition.defaults().fails_on_unjudged { unjudged.len() } else { 0 };
-        Ok(Outcome::from_counts(refused, failures))
+        Ok(Outcome::from_counts(refused, unjudged.len()))
     }
 
     fn reject_placeholder(&self) -> anyhow::Result<()> {
@@ -400,16 +384,12 @@ fn verify(
 impl HasInputs for ExemptArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         if self.overriding.is_override || self.webhooks.is_some() {
-            return Inputs {
-                edition: Some(&mut self.edition),
-                ..Inputs::of_live(&mut self.inputs.meant.live)
-            };
+            return Inputs::of_live(&mut self.inputs.meant.live);
         }
         Inputs {
             paths: Some(&mut self.paths),
             needs_paths: true,
             policies: Some(&mut self.policy),
-            edition: Some(&mut self.edition),
             project: Some(&mut *self.project_settings),
             // An Exemption starts now, whatever time the project checks at.
             now: None,

@@ -1,6 +1,6 @@
 //! `firebreak exempt --override`: creates the Exemption with which on-call gets past a denial.
 
-use std::io::{IsTerminal as _, Write};
+use std::io::Write;
 use std::time::Duration;
 
 use anyhow::{Context as _, anyhow, bail, ensure};
@@ -11,7 +11,7 @@ use tokio::time::sleep;
 
 use super::ExemptArgs;
 use crate::api::policy::exemption::OverrideSpec;
-use crate::api::policy::{EXEMPTION, GROUP, POLICY, VERSION};
+use crate::api::policy::{EXEMPTION, GROUP, VERSION};
 use crate::base::object::Object;
 use crate::cli::commands::status::chaos::read_cluster;
 use crate::cli::commands::stop::all::find_database;
@@ -22,7 +22,6 @@ use crate::cli::inputs::webhook_state::DryRun;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::{print_diagnostic, sanitize_text};
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
-use crate::cluster::k8s::stored_runs::list_all;
 use crate::guard::policy::PolicySet;
 use crate::guard::policy::overrides::{ANY, MAX_VALIDITY, PERMIT};
 use crate::model::assessment::Assessment;
@@ -121,7 +120,7 @@ ensure!(!Box::pin(are_lifted(&client)).await,
             let client = DynamicClient::new(client);
             if *all || self.overriding.data {
                 print_diagnostic(&exposure(&object, inventory));
-                if !Box::pin(self.is_agreed(&client)).await? {
+                if !self.is_agreed()? {
                     print_diagnostic("no override was created");
                     return Ok(Outcome::from_counts(1, 0));
                 }
@@ -146,16 +145,9 @@ let own = own.context("the stored Exemption is no override")?;
         })
     }
 
-    async fn is_agreed(&self, client: &DynamicClient) -> anyhow::Result<bool> {
+    fn is_agreed(&self) -> anyhow::Result<bool> {
         if self.overriding.yes {
             return Ok(true);
-        }
-        if !std::io::stdin().is_terminal() {
-            // Scripts that were written for earlier releases cannot answer.
-            let policies = list_all(client, POLICY).await.unwrap_or_default();
-            if !self.edition.or_of(&policies).defaults().always_confirms_overrides {
-                return Ok(true);
-            }
         }
         print_diagnostic("create it? [y/N]");
         read_agreement()
@@ -211,7 +203,9 @@ fn explain(error: &ApiError) -> anyhow::Error {
         DryRun::NotSent(_) if error.has_code(403) => {
             "; a user with the ClusterRole firebreak-on-call can, and so can an administrator"
         }
-        DryRun::NotSent(_) | DryRun::Denied | DryRun::DeniedWithoutPing | DryRun::Admitted => "",
+        DryRun::NotSent(_) | DryRun::Denied | DryRun::DeniedByEarlierRelease | DryRun::Admitted => {
+            ""
+        }
     };
     anyhow!("failed to create the override: {error}{advice}")
 }

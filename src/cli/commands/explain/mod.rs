@@ -82,7 +82,7 @@ impl Entry {
 impl ExplainArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let mut all = pages::entries();
-        all.extend(built_in::entries()?);
+        all.extend(built_in::entries());
         all.extend(fields::kinds());
         if self.name.is_empty() {
             self.write_topics(&all, out)?;

@@ -23,7 +23,6 @@ use clap::{Args, Subcommand};
 use jiff::Timestamp;
 
 use crate::cli::inputs::cluster::ClusterArgs;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::manifest::ManifestSet;
 use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions, WorldPolicies};
 use crate::cli::inputs::project::{HasInputs, Inputs};
@@ -58,7 +57,7 @@ pub(in crate::cli) struct InitArgs {
 
 #[derive(Debug, Clone, Subcommand)]
 enum InitCommand {
-    /// Print policies in Audit mode for the namespaces and databases of a cluster
+    /// Print the built-in policies as a draft, which replaces them once it is applied
     Policy(policy::PolicyArgs),
     /// Print SanctionedExperiments that the policies of a cluster allow, or one from the library
     ///
@@ -148,24 +147,23 @@ impl ScopeArgs {
 struct JudgeArgs {
     #[command(flatten)]
     scope: ScopeArgs,
-    /// Files or directories with policies to use instead of those in the world or live cluster
+    /// Files or directories with policies to apply besides those of the cluster and the
+    /// built-in ones
     #[arg(long)]
     policy: Vec<String>,
-    #[command(flatten)]
-    edition: EditionArgs,
     /// Time at which to judge, in RFC 3339 format. Defaults to the current time
     #[arg(long)]
     now: Option<Timestamp>,
 }
 
 impl JudgeArgs {
-    /// Reads the cluster, and its policies unless `--policy` names others.
+    /// Reads the cluster, and the policies that apply in it.
     fn read(&self) -> anyhow::Result<(Inventory, PolicySet)> {
-        let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
+        let overrides = PolicyOverride::read(&self.policy)?;
         let (inventory, found) = self.scope.read(overrides.read_options())?;
         let policies = ActivePolicies::choose(&overrides, found)?.set;
         if let Some(broken) = policies.broken().first() {
-            bail!("failed to load policies, specify them with --policy: {broken}");
+            bail!("failed to load the policies: {broken}");
         }
         Ok((inventory, policies))
     }
@@ -190,16 +188,14 @@ impl HasInputs for InitArgs {
         let Some(command) = &mut self.command else {
             return Inputs { project_file: Some(&mut self.project_file), ..Inputs::default() };
         };
-        let (cluster, policies, edition) = match command {
-            InitCommand::Policy(args) => (&mut args.scope.cluster, None, Some(&mut args.edition)),
+        let (cluster, policies) = match command {
+            InitCommand::Policy(args) => (&mut args.scope.cluster, None),
             InitCommand::Experiment(experiment::ExperimentArgs { judge: args, .. })
-            | InitCommand::Suite(args) => {
-                (&mut args.scope.cluster, Some(&mut args.policy), Some(&mut args.edition))
-            }
-            InitCommand::Profile(args) => (&mut args.cluster, None, None),
-            InitCommand::Drill(args) => (&mut args.database.scope.cluster, None, None),
-            InitCommand::BackupDefaults(args) => (&mut args.database.scope.cluster, None, None),
+            | InitCommand::Suite(args) => (&mut args.scope.cluster, Some(&mut args.policy)),
+            InitCommand::Profile(args) => (&mut args.cluster, None),
+            InitCommand::Drill(args) => (&mut args.database.scope.cluster, None),
+            InitCommand::BackupDefaults(args) => (&mut args.database.scope.cluster, None),
         };
-        Inputs { edition, ..Inputs::of_cluster(cluster, policies) }
+        Inputs::of_cluster(cluster, policies)
     }
 }

@@ -1,105 +1,46 @@
-//! `firebreak init policy`: prints commented policies in Audit mode.
+//! `firebreak init policy`: prints the built-in policies as a draft.
 
-use std::collections::BTreeSet;
 use std::io::Write;
 
 use clap::Args;
-use jiff::Timestamp;
 
-use super::{SYSTEM_NAMESPACES, ScopeArgs, comment_list, is_system};
-use crate::api::policy::edition::Edition;
+use super::{SYSTEM_NAMESPACES, ScopeArgs, is_system};
 use crate::base::request::User;
-use crate::base::selector_text::is_dns_label;
-use crate::cli::inputs::edition::EditionArgs;
+use crate::base::selector_text::{is_dns_label, valid_key, valid_value};
+use crate::cli::inputs::policies::ReadOptions;
+use crate::cli::inputs::policy_candidates::RELAXED_BECAUSE;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{list, scalar};
-use crate::model::assessment::{Assessment, NoBackup};
-use crate::model::inventory::{Group, Inventory, Writer};
+use crate::guard::policy::{BASELINE, BUILT_IN_POLICIES};
+use crate::model::inventory::Inventory;
 use crate::run::restore::warnings::installed_account;
-use crate::server::manifests::rbac::may_keep_volumes;
 
 const INTRODUCTION: &str = "\
-# These policies are in Audit mode: they record violations and deny nothing. To roll them out:
-#   1. Try them on your chaos objects: firebreak check FILES --policy THIS_FILE --context
-#   2. Apply them, and read what they would deny: firebreak audit --context, and later
-#      firebreak denials --audit --context
-#   3. Change each `enforcement` to Deny. `firebreak doctor` prints one command for that.
-# With `judgeAs: Maintenance`, limits and windows bind only chaos. A pod may be evicted or deleted
-# whenever its database keeps serving and keeps its data.
-# `kubectl explain blastradiuspolicy.spec.limits` describes all limits.
+# These are the built-in policies. In a cluster, a policy replaces the built-in one of its name, and
+# deleting it brings that back.
+# To make `firebreak check` allow more than the built-in ones do, set the limit here, and give that
+# policy the annotation `firebreak.dev/relaxed-because` with your reason.
 ";
 
-const WORKLOAD_LIMITS: &str =
-    "  # With `enforcement: Deny`, the author of an experiment needs the RBAC permission for its fault, and
-  # backup CronJobs count only in their database's namespace, or in the `trustedNamespaces` here.
-  # An experiment from another namespace needs that trust too, whoever applies it.
-  teams: {isolate: true, requireConsent: true}
-  limits:
-    # Healthy pods that must remain in each workload, in the worst case.
-    minHealthy: 1
-    # Percentage of a workload that one experiment may hit at once.
-    maxSharePercent: 50
-    # Chaos tools themselves ignore PodDisruptionBudgets.
-    respectBudgets: true
-    # A fault without a duration exceeds this too.
-    maxDuration: 1h
-    maxDurations: {NetworkPartition: 10m}
-    intensity: {cpuPercent: 95}
-  # To allow chaos only during working hours:
-  # windows:
-  #   timeZone: UTC
-  #   allow: [{days: [Mon, Tue, Wed, Thu], from: \"09:00\", to: \"16:00\"}]
-";
-
-const DELETIONS: &str =
-    "  # With `enforcement: Deny`, live chaos is stopped if it comes to violate this policy.
-  onBreach: Abort
-  # Denies the deletion of a database until it is confirmed. This needs the chart value `webhooks.guardData=true`.
-  # To leave previews out, label their namespaces, and add this to `protects`:
-  # namespaces: {matchExpressions: [{key: preview, operator: DoesNotExist}]}
-  deletions:
-    require: Confirmation
-    maxConfirmationAge: 24h
-    evenIfDataStays: true
-    # Lets `firebreak undelete` bring back every row. This needs the chart value `rbac.keepVolumes=true`.
-";
-
-const DATABASE_LIMITS: &str = "  limits:
-    # Experiments on one database at a time.
-    maxConcurrent: 1
-    database:
-      primary: Never
-      # Only a SanctionedExperiment may test a failover. Where any member can take writes, as in
-      # Galera, the quorum is protected instead.
-      primaryInRuns: WithHealthyStandby
-      quorum: Keep
-      # Warn allows cutting off a member that commits wait for.
-      writeStalls: Deny
-      # Shards of one database that an experiment may hit at once.
-      maxUnits: 1
-      # No chaos during an upgrade, a restore or a backup, or while a member is down.
-      state: Healthy
-";
-
-const INTRODUCTION_WITH_EDITION: &str = "\
-# These are the built-in policies, in Audit mode: a cluster records violations and denies nothing.
-# `firebreak check` enforces them in any case. To enforce them in a cluster too:
-#   1. Apply them, and later read what they would have denied: firebreak denials --audit --context
+const WATCHING: &str = "\
+# In Audit mode, the cluster records violations and denies nothing. It still keeps volumes, and warns of
+# a request that destroys data. `firebreak check` enforces the policies in any case. To enforce them there too:
+#   1. Read what they would have denied: firebreak denials --audit --context
 #   2. Change each `enforcement` to Deny.
-# To make `check` allow more than the built-in ones do, set the limit here, and give that policy the
-# annotation `firebreak.dev/relaxed-because` with your reason.
 ";
 
-const WITHOUT_KEPT_VOLUMES: &str = "  # Set the chart value `rbac.keepVolumes=true` and remove this, so that `firebreak undelete` can bring back every row.
-  deletions: {keepVolumes: false}
+const OTHER_NAMES: &str = "\
+# These have other names, so the built-in policies apply beside them.
 ";
 
-/// Returns the built-in policies of an edition, in Audit mode.
-pub(super) fn draft(edition: Edition) -> String {
-    let policies = edition.built_in_policies();
-    let start = policies.find("---").unwrap_or(0);
-    let audited = policies[start..].replace("enforcement: Deny", "enforcement: Audit");
-    format!("{INTRODUCTION_WITH_EDITION}{audited}")
+/// Returns the draft for any cluster.
+pub(super) fn draft() -> String {
+    format!("{INTRODUCTION}{}", policies())
+}
+
+/// Returns the built-in policies without the comment on their file.
+fn policies() -> &'static str {
+    &BUILT_IN_POLICIES[BUILT_IN_POLICIES.find("---").unwrap_or(0)..]
 }
 
 /// Arguments of `init policy`.
@@ -107,11 +48,30 @@ pub(super) fn draft(edition: Edition) -> String {
 pub(super) struct PolicyArgs {
     #[command(flatten)]
     pub(super) scope: ScopeArgs,
-    /// Name of the policy for workloads, and prefix of the other names
-    #[arg(long, default_value = "baseline", value_parser = parse_name)]
+    /// Only watch: record what the policies would deny, and admit it
+    #[arg(long)]
+    audit: bool,
+    /// Leave out the namespaces with this label, such as environment=preview. Can be repeated
+    #[arg(long, value_name = "KEY=VALUE", value_parser = parse_label, conflicts_with = "namespaces")]
+    except_label: Vec<Label>,
+    /// Name of the policy for workloads and databases, and prefix of the other name
+    #[arg(long, default_value = BASELINE, value_parser = parse_name)]
     name: String,
-    #[command(flatten)]
-    pub(super) edition: EditionArgs,
+}
+
+#[derive(Debug, Clone)]
+struct Label {
+    key: String,
+    value: String,
+}
+
+fn parse_label(text: &str) -> Result<Label, &'static str> {
+    match text.split_once('=') {
+        Some((key, value)) if valid_key(key) && valid_value(value) => {
+            Ok(Label { key: key.to_owned(), value: value.to_owned() })
+        }
+        _ => Err("expected a label of namespaces, such as environment=preview"),
+    }
 }
 
 fn parse_name(text: &str) -> Result<String, &'static str> {
@@ -121,56 +81,60 @@ fn parse_name(text: &str) -> Result<String, &'static str> {
 
 impl PolicyArgs {
     pub(super) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        if let Some(edition) = self.edition.defaults().baseline {
-            write!(out, "{}", self.draft_of(edition)?)?;
-            return Ok(Outcome::Fine);
-        }
-        let (inventory, _) = self.scope.read(super::ReadOptions::new(false))?;
-        let groups = self.scope.groups(&inventory);
-        write!(out, "{INTRODUCTION}")?;
-        for policy in
-            [self.system(&inventory), self.workloads(&groups), self.databases(&inventory, &groups)]
-        {
-            write!(out, "---\n{policy}")?;
-        }
-        Ok(Outcome::Fine)
-    }
-
-    /// Adapts the draft of an edition to the arguments, and to the cluster if there is one.
-    fn draft_of(&self, edition: Edition) -> anyhow::Result<String> {
-        let mut text = draft(edition)
-            .replace(
-                "name: baseline-system\n",
-                &format!("name: {}\n", scalar(&format!("{}-system", self.name))),
-            )
-            .replace("name: baseline\n", &format!("name: {}\n", scalar(&self.name)));
         let inventory = if self.scope.cluster.is_absent()? {
             Inventory::default()
         } else {
-            self.scope.read(super::ReadOptions::new(false))?.0
+            self.scope.read(ReadOptions::new(false))?.0
         };
-        text = text.replace(&list(SYSTEM_NAMESPACES), &self.system_namespaces(&inventory));
+
+        write!(out, "{INTRODUCTION}")?;
+        if self.name != BASELINE {
+            write!(out, "{OTHER_NAMES}")?;
+        }
+        if self.audit {
+            write!(out, "{WATCHING}")?;
+        }
+        write!(out, "{}", self.adapted_policies(&inventory))?;
+        Ok(Outcome::Fine)
+    }
+
+    /// Edits the text of the policies, which keeps their comments.
+    fn adapted_policies(&self, inventory: &Inventory) -> String {
+        let mut text =
+            policies().replace(&list(SYSTEM_NAMESPACES), &self.system_namespaces(inventory));
+
+        if self.audit {
+            text = text.replace("enforcement: Deny", "enforcement: Audit");
+        }
         if !self.scope.namespaces.is_empty() {
             let own = format!("  protects:\n    namespaces: {}\n", list(&self.scope.namespaces));
             text = text.replace("  protects: {}\n", &own);
         }
-        if installed_account(inventory.referenced_objects()).is_some()
-            && !may_keep_volumes(&inventory)
-        {
-            text = text.replace(
-                "  enforcement: Audit\n",
-                &format!("  enforcement: Audit\n{WITHOUT_KEPT_VOLUMES}"),
-            );
+        if !self.except_label.is_empty() {
+            text = self.without_labelled_namespaces(&text);
         }
-        Ok(text)
+
+        let system_name = scalar(&format!("{}-system", self.name));
+        text.replace("name: baseline-system\n", &format!("name: {system_name}\n"))
+            .replace("name: baseline\n", &format!("name: {}\n", scalar(&self.name)))
     }
 
-    fn header(&self, suffix: &str) -> String {
-        let name = scalar(&format!("{}{suffix}", self.name));
-        format!(
-            "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata:\n  name: {name}\n  \
-             annotations: {{argocd.argoproj.io/sync-wave: \"-1\"}}\nspec:\n  enforcement: Audit\n  drains: {{judgeAs: Maintenance}}\n"
-        )
+    fn without_labelled_namespaces(&self, policies: &str) -> String {
+        let mut protects = "  protects:\n    namespaces:\n      matchExpressions:\n".to_owned();
+        let mut labels = Vec::new();
+        for Label { key, value } in &self.except_label {
+            let requirement =
+                format!("{{key: {}, operator: NotIn, values: {}}}", scalar(key), list([value]));
+            protects.extend(["        - ", &requirement, "\n"]);
+            labels.push(format!("{key}={value}"));
+        }
+
+        // With a reason, the commands leave out the same namespaces as the cluster.
+        let reason = scalar(&format!("namespaces with {} are thrown away", labels.join(" or ")));
+        let metadata = "name: baseline\n  annotations:\n";
+        policies
+            .replace("  protects: {}\n", &protects)
+            .replace(metadata, &format!("{metadata}    {RELAXED_BECAUSE}: {reason}\n"))
     }
 
     /// Lists the system namespaces, also those that do not exist yet.
@@ -184,79 +148,4 @@ impl PolicyArgs {
         let names = names.filter(|name| self.scope.namespaces.iter().all(|wanted| wanted != name));
         list(names)
     }
-
-    fn system(&self, inventory: &Inventory) -> String {
-        format!(
-            "# No chaos may reach Kubernetes, firebreak, the chaos tools or shared infrastructure.\n\
-             {}  protects:\n    namespaces: {}\n  limits:\n    protected: true\n",
-            self.header("-system"),
-            self.system_namespaces(inventory)
-        )
-    }
-
-    fn workloads(&self, groups: &[&Group]) -> String {
-        let mut text = "# Limits for every workload and database.\n".to_owned();
-        let single: Vec<String> =
-            groups.iter().filter(|it| it.size == 1).map(ToString::to_string).collect();
-        if !single.is_empty() {
-            text += "# These have one pod, so any chaos that takes it down violates the limits:\n";
-            text += &comment_list(single.into_iter());
-        }
-        text += &self.header("");
-        let found: BTreeSet<&str> = groups.iter().map(|it| it.namespace.as_str()).collect();
-        if !self.scope.namespaces.is_empty() {
-            text.extend(["  protects:\n    namespaces: ", &list(&self.scope.namespaces), "\n"]);
-        } else if !found.is_empty() {
-            text +=
-                "  # All namespaces are protected, including future ones. To protect only some:\n";
-            text.extend(["  # protects:\n  #   namespaces: ", &list(found), "\n"]);
-        }
-        text + WORKLOAD_LIMITS
-    }
-
-    fn databases(&self, inventory: &Inventory, groups: &[&Group]) -> String {
-        let now = Timestamp::now();
-        let databases: Vec<_> =
-            groups.iter().filter_map(|group| Assessment::of(inventory, group, now)).collect();
-        let mut text = "# Additional limits for every database, including future ones. ".to_owned();
-        text += if databases.is_empty() {
-            "None was recognized yet.\n"
-        } else {
-            "These were recognized:\n"
-        };
-        text += &comment_list(databases.iter().copied().map(describe));
-        text += &self.header("-databases");
-        text += "  protects:\n    databases: [\"*\"]\n";
-        if !self.scope.namespaces.is_empty() {
-            text.extend(["    namespaces: ", &list(&self.scope.namespaces), "\n"]);
-        }
-        text += DELETIONS;
-        text += if may_keep_volumes(inventory) {
-            "    keepVolumes: true\n"
-        } else {
-            "    # keepVolumes: true\n"
-        };
-        text += DATABASE_LIMITS;
-        let has_backup = |database: &Assessment<'_>| database.latest().is_ok();
-        text += if !databases.is_empty() && databases.iter().all(has_backup) {
-            "      # Age of the latest completed backup.\n      backup: {maxAge: 26h}\n"
-        } else {
-            "      # Once every database has backups, require a recent one:\n      # backup: {maxAge: 26h}\n"
-        };
-        text
-    }
-}
-
-fn describe(database: Assessment<'_>) -> String {
-    let group = database.group;
-    let primary = match group.database.as_ref().map(|facts| &facts.writer) {
-        Some(Writer::Untold { .. }) => ", primary unknown, so every member counts as the primary",
-        Some(Writer::Known(_) | Writer::Any { .. }) | None => "",
-    };
-    let backup = match database.latest() {
-        Ok(_) => "",
-        Err(NoBackup::Missing | NoBackup::Unusable(_)) => ", no backup",
-        Err(NoBackup::Unknown(_)) => ", backups unknown",
-    };
-    format!("{group}: size {}{primary}{backup}", group.size)
 }

@@ -41,7 +41,7 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
         .or_else(|| files_with_policies(dir).into_iter().next());
 
     let mut settings = Vec::new();
-    if project.edition.is_none() {
+    if project.written.is_empty() {
         settings.push(format!("edition: {}", Edition::LATEST));
     }
     if own_policies.is_none() {
@@ -54,9 +54,9 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
     let extended = Project::of_revision(&file, &extended_text);
     ensure!(
         extended.written.len() == project.written.len() + settings.len(),
-        "{} cannot be extended, so nothing was written; add `edition: {}` to it",
+        "{} cannot be extended, so nothing was written; add `{}` to it",
         file.display(),
-        Edition::LATEST
+        settings.join("` and `")
     );
 
     if let Some(own) = own_policies {
@@ -66,12 +66,16 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
             normalize(&own).display()
         )?;
     } else {
-        create(&draft_file, &draft(Edition::LATEST))
+        create(&draft_file, &draft())
             .with_context(|| format!("failed to write {}", draft_file.display()))?;
-        writeln!(out, "Wrote {}, the draft policies for a cluster.", draft_file.display())?;
+        writeln!(
+            out,
+            "Wrote {}, a copy of the built-in policies for you to adapt.",
+            draft_file.display()
+        )?;
     }
     if settings.is_empty() {
-        writeln!(out, "Left {} as it is, because it has an edition.", file.display())?;
+        writeln!(out, "Left {} as it is.", file.display())?;
     } else {
         ensure_rewritable(&text).with_context(|| file.display().to_string())?;
         // The whole file is written, because UTF-8 cannot be appended to UTF-16.

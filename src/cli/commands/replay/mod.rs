@@ -12,7 +12,7 @@ use clap::Args;
 
 use crate::cli::inputs::files;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
-use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride, WorldPolicies};
+use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::terminal::sanitize::write_sanitized;
 use crate::cli::terminal::{Format, Outcome};
 use crate::guard::policy::PolicySet;
@@ -56,7 +56,7 @@ impl ReplayArgs {
             None
         } else {
             let overrides = PolicyOverride::read(&self.policy)?;
-            Some(ActivePolicies::choose(&overrides, WorldPolicies::default())?.set)
+            Some(PolicySet::of_cluster(overrides.files.objects()))
         };
         let mut report = ReplayReport::default();
         for path in &files {

@@ -16,16 +16,14 @@ pub(crate) mod clauses;
 pub(crate) mod weakening;
 
 use std::io::Write;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use anyhow::bail;
 use clap::{Args, ValueEnum};
 
 use crate::base::object::escape_to_one_line;
-use crate::cli::inputs::edition::{EditionArgs, edition_hint};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
-use crate::cli::inputs::policies::built_in_policies;
-use crate::cli::inputs::project::{HasInputs, Inputs, Project};
+use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::repository::revision::{Checkout, merge_base};
 use crate::cli::report::formats::markdown::escape;
 use crate::cli::report::formats::{CiFormat, ReportFormat};
@@ -35,7 +33,7 @@ use crate::guard::policy::Enforcement;
 use objects::ReviewInputArgs;
 use report::{ChangeKind, ReviewReport, ReviewTerms, review_clusters};
 use version::PolicyVersion;
-use weakening::{ENDED_BY_FIRST_POLICY, WeakenedPolicy};
+use weakening::WeakenedPolicy;
 
 const NOTHING_COMPARED: &str = "no chaos object was compared, so nothing is known about the change; name \
     files with chaos objects, or list them in the `paths` of .firebreak.yaml";
@@ -51,15 +49,9 @@ pub(crate) struct ReviewArgs {
     #[arg(long, value_name = "VERSION", default_value = ".")]
     to: String,
     /// Files or directories that contain the policies, within both versions. Defaults to
-    /// those of the project file, or else to all of each version
+    /// all of each version
     #[arg(long, value_name = "PATH")]
     policy: Vec<String>,
-    #[arg(skip)]
-    project_policies: Vec<String>,
-    #[arg(skip)]
-    project_file: Option<PathBuf>,
-    #[command(flatten)]
-    edition: EditionArgs,
     #[command(flatten)]
     against: ReviewInputArgs,
     /// Changes that cause exit code 1
@@ -91,8 +83,8 @@ impl ReviewArgs {
     /// Fails if a version or the cluster cannot be read, or the output cannot be written.
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let from = self.old_version()?;
-        let mut before = self.version(&from)?;
-        let mut after = self.version(&self.to)?;
+        let mut before = PolicyVersion::read(&from, &self.policy)?;
+        let mut after = PolicyVersion::read(&self.to, &self.policy)?;
         if before.set.is_empty() && after.set.is_empty() {
             let from = &self.from;
             let to = &self.to;
@@ -124,12 +116,7 @@ impl ReviewArgs {
             }
         }
         let weakened = self.weakened(&before, &after)?;
-        let fails_on_weakening = self.edition.defaults().fails_on_weakening;
-        let terms = ReviewTerms {
-            weakened: &weakened,
-            fails_on_weakening,
-            judges_windows: file_time.is_none(),
-        };
+        let terms = ReviewTerms { weakened: &weakened, judges_windows: file_time.is_none() };
         let unjudged: Vec<_> = clusters
             .iter()
             .flat_map(|objects| compare::without_pods(objects, &after.set))
@@ -151,11 +138,14 @@ impl ReviewArgs {
         unjudged: &[InputFailure],
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let mut warnings = self.warnings(uncounted, report);
+        let describe = |weakened: &&WeakenedPolicy| {
+            let message = weakened.violation(Enforcement::Warn).message;
+            escape_to_one_line(&format!("warning: policy {}: {message}", weakened.name()))
+        };
+        let mut warnings: Vec<String> = uncounted.iter().map(describe).collect();
         warnings.extend(unjudged.iter().map(|object| format!("warning: {object}")));
         self.write(report, after, &warnings, out)?;
-        let failures = if self.edition.defaults().fails_on_unjudged { unjudged.len() } else { 0 };
-        Ok(self.outcome(report, failures))
+        Ok(self.outcome(report, unjudged.len()))
     }
 
     fn write(
@@ -226,34 +216,7 @@ impl ReviewArgs {
             deployed.retain(|other| found.iter().all(|known| known.name() != other.name()));
             found.append(&mut deployed);
         }
-        if before.set.is_empty() && self.edition.defaults().baseline.is_none() {
-            let built_in = built_in_policies(None)?;
-            let old: Vec<_> =
-                built_in.iter().map(|policy| (policy, SourceLocation::without_line(""))).collect();
-            for mut ended in weakening::find(&old, &new) {
-                ended.fate = ENDED_BY_FIRST_POLICY;
-                // They were never in the files, so they are only a warning.
-                ended.is_built_in = true;
-                found.push(ended);
-            }
-        }
         Ok(found)
-    }
-
-    /// Describes the weakenings that the report does not count.
-    fn warnings(&self, uncounted: &[&WeakenedPolicy], report: &ReviewReport) -> Vec<String> {
-        let describe = |weakened: &&WeakenedPolicy| {
-            let message = weakened.violation(Enforcement::Warn).message;
-            escape_to_one_line(&format!("warning: policy {}: {message}", weakened.name()))
-        };
-        let mut warnings: Vec<String> = uncounted.iter().map(describe).collect();
-        let would_fail =
-            uncounted.iter().any(|weakened| weakened.reason.is_none() && !weakened.is_built_in);
-        if would_fail && report.summary.allowed == 0 && !self.edition.defaults().fails_on_weakening
-        {
-            warnings.push(edition_hint("a weakened policy fails the review"));
-        }
-        warnings
     }
 
     /// Reads both versions with the files that a policy has left, because it may have moved to a
@@ -272,40 +235,6 @@ impl ReviewArgs {
         ));
         let paths = [self.policy.clone(), old_places].concat();
         Ok(Some((PolicyVersion::read(from, &paths)?, PolicyVersion::read(&self.to, &paths)?)))
-    }
-
-    /// Reads a version. All of it is searched unless it has the layout of the project.
-    fn version(&self, name: &str) -> anyhow::Result<PolicyVersion> {
-        let dir = Path::new(name);
-        let has_layout =
-            !dir.is_dir() || self.project_policies.iter().any(|path| dir.join(path).exists());
-        // Where policies add up, those of the project file are only some of them.
-        let adds_up = self.edition.defaults().baseline.is_some();
-        let use_project = self.policy.is_empty() && has_layout && !adds_up;
-        if !use_project {
-            return PolicyVersion::read(name, &self.policy);
-        }
-        let own_policies = self.policies_of_revision(name)?;
-        let paths = if own_policies.is_empty() { &self.project_policies } else { &own_policies };
-        let version = PolicyVersion::read(name, paths)?;
-        let lacks_layout = !version.missing.is_empty() && version.written.is_empty();
-        // A revision may have its policies elsewhere, or have none yet.
-        if lacks_layout && PolicyVersion::may_have_policy(name)? {
-            return PolicyVersion::read(name, &[]);
-        }
-        Ok(version)
-    }
-
-    /// Returns the policies that the project file of a revision names. There are none for a file or a directory.
-    fn policies_of_revision(&self, name: &str) -> anyhow::Result<Vec<String>> {
-        let Some(file) = self.project_file.as_deref().filter(|_| !Path::new(name).exists()) else {
-            return Ok(Vec::new());
-        };
-        let commit = git::resolve_commit(name)?;
-        // git refuses a project file outside the repository, which no revision has.
-        let found = git::read_files(&commit, &[file.display().to_string()], |_| true);
-        let text = found.unwrap_or_default().pop().map(|(_, text)| text);
-        Ok(text.map(|text| Project::of_revision(file, &text).policies).unwrap_or_default())
     }
 
     fn outcome(&self, report: &ReviewReport, unjudged: usize) -> Outcome {
@@ -334,11 +263,6 @@ impl FailOn {
 
 impl HasInputs for ReviewArgs {
     fn inputs(&mut self) -> Inputs<'_> {
-        Inputs {
-            policies: Some(&mut self.project_policies),
-            project_file: Some(&mut self.project_file),
-            edition: Some(&mut self.edition),
-            ..self.against.inputs()
-        }
+        self.against.inputs()
     }
 }

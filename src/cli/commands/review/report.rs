@@ -148,8 +148,6 @@ pub(crate) struct ReviewSummary {
 #[derive(Clone, Copy)]
 pub(super) struct ReviewTerms<'w> {
     pub(super) weakened: &'w [WeakenedPolicy],
-    /// Whether each weakening without a reason counts as newly allowed.
-    pub(super) fails_on_weakening: bool,
     /// Whether there is a time at which to judge windows. Otherwise they are only compared.
     pub(super) judges_windows: bool,
 }
@@ -179,7 +177,7 @@ impl<'w> ReviewTerms<'w> {
         uncounted
     }
 
-    /// Returns the limit under which a weakening counts. Some always do, because no chaos object can show them.
+    /// Returns the limit under which a weakening counts. It does not if it has a reason, or if a chaos object shows it.
     fn counted_limit(
         self,
         weakened: &'w WeakenedPolicy,
@@ -193,7 +191,7 @@ impl<'w> ReviewTerms<'w> {
                     .any(|denial| denial.policy == weakened.name())
         });
         let has_lost = |wanted: &str| weakened.parts.iter().any(|part| part == wanted);
-        if weakened.is_built_in || self.fails_on_weakening && weakened.reason.is_some() {
+        if weakened.reason.is_some() {
             None
         } else if has_lost("deletions") {
             Some("deletions")
@@ -203,10 +201,8 @@ impl<'w> ReviewTerms<'w> {
             Some("enforcement")
         } else if has_lost("windows") && !self.judges_windows {
             Some("windows")
-        } else if self.fails_on_weakening {
-            weakened.parts.first().map(|part| part.trim_start_matches("limits."))
         } else {
-            None
+            weakened.parts.first().map(|part| part.trim_start_matches("limits."))
         }
     }
 }

@@ -57,12 +57,6 @@ impl PolicyVersion {
         Ok(Self { name: name.to_owned(), written: policies, set, missing })
     }
 
-    /// Whether any file of a version mentions the kind of a policy.
-    pub(super) fn may_have_policy(name: &str) -> anyhow::Result<bool> {
-        let (texts, _) = read_files(name, &[])?;
-        Ok(texts.iter().any(|(_, text)| text.contains(POLICY)))
-    }
-
     /// Locates a limit or rule by the names that a violation uses, falling back to the start of the
     /// policy. Returns `None` if there is no such policy.
     #[must_use]

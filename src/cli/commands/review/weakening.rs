@@ -11,10 +11,6 @@ use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::policy::{Enforcement, Reason, Violation, weakening};
 
-/// What becomes of the built-in policies without an edition.
-pub(crate) const ENDED_BY_FIRST_POLICY: &str =
-    "is built in, and ends with the first policy of your own";
-
 /// Number of changes that a message names.
 const MAX_CHANGES: usize = 6;
 
@@ -31,7 +27,6 @@ pub(crate) struct WeakenedPolicy {
     changes: Vec<String>,
     /// What has become of it if it is gone.
     pub(crate) fate: &'static str,
-    pub(crate) is_built_in: bool,
     /// Whether the policy leaves Deny mode.
     pub(crate) stops_denying: bool,
     /// The new reason that the change gives.
@@ -117,7 +112,6 @@ pub(crate) fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<Weakene
             parts: found.parts,
             changes: found.changes,
             fate: "is removed",
-            is_built_in: false,
             stops_denying: denies(found.policy) && found.successor.is_some_and(|new| !denies(new)),
             reason: reason.map(str::to_owned),
         }

@@ -48,18 +48,10 @@ impl RisksArgs {
             });
         }
         let policies = self.policy.iter().map(|path| format!(" --policy {}", shell_quote(path)));
-        let edition = self.edition.flag().map(|flag| format!(" {flag}"));
-        let risks = format!(
-            "firebreak risks{flags}{}",
-            policies.chain(edition).collect::<Vec<_>>().concat()
-        );
+        let risks = format!("firebreak risks{flags}{}", policies.collect::<String>());
         let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
-        // The wave announces the outage of a lone database or proxy. Unless that is accepted, the strict gate would never open.
-        let has_downtime =
-            wave.outages.iter().any(|outage| outage.is_proxy || outage.is_unaccepted);
-        let strict = if has_downtime && !self.refuses_downtime() { "" } else { " --no-downtime" };
         let drain = format!(
-            "{risks} --may-drain {}{strict} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
+            "{risks} --may-drain {} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
             names.join(",")
         );
         steps.push(step(
@@ -74,10 +66,9 @@ impl RisksArgs {
         if !is_last {
             let size =
                 self.wave_size.map(|size| format!(" --wave-size {size}")).unwrap_or_default();
-            let strict = if self.refuses_downtime() { " --no-downtime" } else { "" };
             steps.push(step(
                 "Plan the next wave",
-                Some(format!("{risks} --drain-order{size}{strict} --wait {WAIT}")),
+                Some(format!("{risks} --drain-order{size} --wait {WAIT}")),
             ));
         }
         steps

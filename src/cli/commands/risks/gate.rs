@@ -157,7 +157,7 @@ impl RisksArgs {
             } else {
                 gaps.push(gap.clone());
                 unread.extend(
-                    (position < after.failures || self.fail_on.contains(&Severity::Unknown))
+                    (position < after.failures || self.thresholds().contains(&Severity::Unknown))
                         .then_some(label),
                 );
             }

@@ -16,7 +16,7 @@ use crate::cli::commands::databases::select;
 use crate::cli::inputs::cluster::{read_world, split_with_profiles};
 use crate::cli::inputs::databases::apply_backup_defaults;
 use crate::cli::inputs::kubectl::ClusterFlags;
-use crate::cli::inputs::location::{PolicyOrigin, SourceLocation};
+use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::cli::inputs::policies::{PolicyOverride, WorldPolicies};
 use crate::cli::inputs::policy_selection::PolicySelection;
@@ -63,7 +63,7 @@ pub(crate) struct RiskInput {
 impl RisksArgs {
     /// Reads the world, or else the live cluster.
     pub(crate) fn read(&self) -> anyhow::Result<RiskInput> {
-        let overrides = PolicyOverride::read_in(&self.policy, self.edition)?;
+        let overrides = PolicyOverride::read(&self.policy)?;
         let is_world = !self.cluster.is_live()? && !self.cluster.world.is_empty();
         let mut input = if is_world {
             let world = self.cluster.read_world()?;
@@ -77,10 +77,10 @@ impl RisksArgs {
             self.read_live(&overrides)?
         };
         if self.is_drain() {
-            if !is_world && !overrides.replaces_cluster() {
+            if !is_world {
                 self.read_policies(&mut input)?;
             }
-            input.policies = self.drain_policies(&overrides, &input)?;
+            input.policies = Self::drain_policies(&overrides, &input)?;
         }
         let flags = if is_world {
             ClusterFlags::of_world(&self.cluster.world)
@@ -90,19 +90,10 @@ impl RisksArgs {
         Ok(RiskInput { flags, ..input })
     }
 
-    fn drain_policies(
-        &self,
-        given: &PolicyOverride,
-        input: &RiskInput,
-    ) -> anyhow::Result<PolicySet> {
+    fn drain_policies(given: &PolicyOverride, input: &RiskInput) -> anyhow::Result<PolicySet> {
         let world =
             WorldPolicies { found: input.found_policies.clone(), ..WorldPolicies::default() };
-        let selection = PolicySelection::of(given, world)?;
-        // Without policies the webhook admits every wave, so only a gate needs the built-in ones.
-        if self.drain_order && selection.origin == PolicyOrigin::Shipped && !selection.adds_up {
-            return Ok(PolicySet::default());
-        }
-        selection.in_force()
+        PolicySelection::of(given, world)?.in_force()
     }
 
     /// Adds the cluster's policies. `--drain-order` has never needed the permission to list them, and
@@ -179,7 +170,7 @@ impl RisksArgs {
             ),
             None => (
                 self.repository.read(&reader, &self.paths, &world)?,
-                PolicyOverride::read_in(&self.policy, self.edition)?,
+                PolicyOverride::read(&self.policy)?,
             ),
         };
         self.inputs_of(objects, &overrides)
@@ -206,7 +197,7 @@ impl RisksArgs {
             let set = ManifestSet { manifests, ..ManifestSet::default() };
             let mut input = RiskInput::of_manifests(set, origin, overrides.profiles())?;
             if self.is_drain() {
-                input.policies = self.drain_policies(overrides, &input)?;
+                input.policies = Self::drain_policies(overrides, &input)?;
             }
             inputs.push(RiskInput { identity, ..input });
         }
@@ -334,7 +325,7 @@ impl RiskInput {
 
     pub(super) fn drains(&self, args: &RisksArgs) -> Drains<'_> {
         let now = args.now.unwrap_or_else(Timestamp::now);
-        Drains::new(&self.inventory, &self.policies, args.refuses_downtime(), now)
+        Drains::new(&self.inventory, &self.policies, now)
     }
 
     pub(super) fn runs(&self) -> Result<Vec<&ReportedRun>, &str> {

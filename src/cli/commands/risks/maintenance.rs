@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 
 use super::{RiskInput, RisksArgs, RisksFormat, in_cluster};
 use crate::base::object::escape_to_one_line;
-use crate::cli::inputs::edition::edition_hint;
 use crate::cli::report::{self, VERSION};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
@@ -161,12 +160,8 @@ impl RisksArgs {
                 "Do only wave 1. Its pods move, which changes the later waves."
             }
             Safety::Outage if self.is_drain() => "No: not now.",
-            Safety::Disrupted if self.is_drain() && self.refuses_downtime() => {
-                "A database goes down, and an annotation accepts that risk."
-            }
             Safety::Disrupted if self.is_drain() => {
-                lines.push(edition_hint("a drain that takes a database down is refused"));
-                "A database goes down. No wait could prevent that, so nothing blocks the drain."
+                "A database goes down, and an annotation accepts that risk."
             }
             Safety::Outage => "No: a database would stop serving.",
             Safety::Disrupted => {

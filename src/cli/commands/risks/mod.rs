@@ -25,7 +25,6 @@ use jiff::Timestamp;
 use crate::base::calendar::parse_own_duration;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::cluster::ClusterArgs;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::repository::RepositoryArgs;
 use crate::cli::inputs::selector::SelectorArgs;
@@ -67,9 +66,9 @@ pub(crate) struct RisksArgs {
     #[arg(long)]
     explain: bool,
     /// Exit with 1 for a finding of this severity or worse: critical, high, medium or low. Add
-    /// `unknown` to also fail on what could not be assessed. Under an edition, it defaults to high
+    /// `unknown` to also fail on what could not be assessed. `never` only reports. Defaults to high
     #[arg(long, value_name = "SEVERITY", value_delimiter = ',', value_parser = parse_severity)]
-    fail_on: Vec<Severity>,
+    fail_on: Vec<FailOn>,
     /// Git revision to compare the paths with, such as origin/main. Only new findings are shown, and fail
     /// the gate: those of --fail-on, which defaults to high, and every backup that is removed
     #[arg(long, value_name = "REVISION", requires = "paths", conflicts_with = "maintenance")]
@@ -86,9 +85,9 @@ pub(crate) struct RisksArgs {
     /// PodDisruptionBudgets. Exits with 1 if not
     #[arg(long, value_name = "NODE", value_delimiter = ',', value_parser = parse_node)]
     may_drain: Vec<String>,
-    /// Refuse a drain that takes down a database or its proxy, even one that no wait could save,
-    /// unless an annotation accepts that risk. An edition implies this
-    #[arg(long, requires = "drain")]
+    /// Refuse a drain that takes down a database or its proxy, unless an annotation accepts that risk.
+    /// This is the default
+    #[arg(long, requires = "drain", hide = true)]
     no_downtime: bool,
     /// Wait at most this long for --may-drain to say yes, or for the nodes of --drain-order that are
     /// blocked only for now
@@ -104,7 +103,7 @@ pub(crate) struct RisksArgs {
     #[arg(long, value_name = "DURATION", value_parser = parse_own_duration)]
     max_test_age: Option<Duration>,
     /// Files or directories with DatabaseProfiles to use in addition to those of the cluster. For
-    /// drains, policies in them replace those of the cluster
+    /// drains, policies in them apply too
     #[arg(long, visible_alias = "profile")]
     policy: Vec<String>,
     /// Time at which to measure ages, in RFC 3339 format. Defaults to the current time
@@ -113,8 +112,6 @@ pub(crate) struct RisksArgs {
     /// Output format
     #[arg(long, short = 'o', visible_alias = "output", value_enum, default_value_t)]
     format: RisksFormat,
-    #[command(flatten)]
-    edition: EditionArgs,
     #[command(flatten)]
     repository: RepositoryArgs,
     #[arg(skip)]
@@ -134,8 +131,19 @@ pub(crate) enum RisksFormat {
     Markdown,
 }
 
-fn parse_severity(text: &str) -> Result<Severity, &'static str> {
-    Severity::named(text.trim()).ok_or("expected critical, high, medium, low or unknown")
+/// A value of `--fail-on`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum FailOn {
+    Severity(Severity),
+    Never,
+}
+
+fn parse_severity(text: &str) -> Result<FailOn, &'static str> {
+    if text.trim() == "never" {
+        return Ok(FailOn::Never);
+    }
+    let severity = Severity::named(text.trim());
+    severity.map(FailOn::Severity).ok_or("expected critical, high, medium, low, unknown or never")
 }
 
 fn parse_node(text: &str) -> Result<String, &'static str> {
@@ -192,14 +200,17 @@ impl RisksArgs {
         self.is_drain() || !self.lose.is_empty()
     }
 
-    /// Returns the severities that fail a gate.
-    fn thresholds(&self) -> &[Severity] {
-        if self.fail_on.is_empty() { &[Severity::High] } else { &self.fail_on }
-    }
+    /// Returns the severities that fail the command.
+    fn thresholds(&self) -> Vec<Severity> {
+        if self.fail_on.is_empty() {
+            return vec![Severity::High];
+        }
 
-    /// Whether a drain is refused if it takes a database down.
-    fn refuses_downtime(&self) -> bool {
-        self.no_downtime || self.edition.defaults().no_downtime
+        let severities = self.fail_on.iter().filter_map(|fail_on| match fail_on {
+            FailOn::Severity(severity) => Some(*severity),
+            FailOn::Never => None,
+        });
+        severities.collect()
     }
 
     fn is_drain(&self) -> bool {
@@ -225,12 +236,7 @@ impl RisksArgs {
         } else {
             let report = self.assess(clusters, gaps, !missing.is_empty(), &mut |_, _| true)?;
             self.write_report(&report, out)?;
-            let thresholds = if self.edition.defaults().fails_on_risks {
-                self.thresholds()
-            } else {
-                &self.fail_on
-            };
-            !thresholds.iter().any(|severity| report.reaches(*severity))
+            !self.thresholds().iter().any(|severity| report.reaches(*severity))
         };
         Ok(Outcome::from_counts(usize::from(!is_fine), failures))
     }
@@ -352,14 +358,12 @@ impl HasInputs for RisksArgs {
             return Inputs {
                 accepted_risks: Some(&mut self.accepted_risks),
                 policies: Some(&mut self.policy),
-                edition: Some(&mut self.edition),
                 repository: Some(&mut self.repository),
                 ..Inputs::default()
             };
         }
         Inputs {
             as_of: Some(&mut self.now),
-            edition: Some(&mut self.edition),
             accepted_risks: Some(&mut self.accepted_risks),
             ..Inputs::of_cluster(&mut self.cluster, Some(&mut self.policy))
         }

@@ -8,11 +8,10 @@ use serde_json::{Value, json};
 use super::chaos::{render, rows};
 use crate::api::stop::StopState;
 use crate::base::object::Object;
-use crate::base::yaml;
 use crate::cli::terminal::output::TableFormat;
 use crate::cluster::k8s::review;
 use crate::guard::judge::{Decision, judge};
-use crate::guard::policy::{BUILT_IN_POLICIES, PolicySet};
+use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Inventory, Origin, find_live};
 use crate::run::observed::ToolState;
 use crate::run::supervise::attempt::Attempt;
@@ -95,16 +94,9 @@ fn moments(scenario: &str) -> Vec<Moment> {
     moments
 }
 
-fn default_policies() -> PolicySet {
-    let documents = yaml::read(BUILT_IN_POLICIES, usize::MAX).into_iter();
-    let policies: Vec<_> =
-        documents.map(|document| Object::new(document.unwrap().value).unwrap()).collect();
-    PolicySet::compile(&policies).unwrap()
-}
-
 #[test]
 fn no_write_of_a_tool_is_denied() {
-    let policies = default_policies();
+    let policies = PolicySet::built_in().clone();
     for scenario in HEALTHY {
         let moments = moments(scenario);
         let mut writes = 0;
@@ -131,7 +123,7 @@ fn no_write_of_a_tool_is_denied() {
 
 #[test]
 fn healthy_chaos_is_never_in_breach_or_overdue() {
-    let policies = default_policies();
+    let policies = PolicySet::built_in().clone();
     for scenario in HEALTHY {
         let mut was_live = false;
         for moment in moments(scenario) {

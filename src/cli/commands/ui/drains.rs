@@ -16,8 +16,7 @@ pub(super) fn page(snapshot: &Snapshot, params: &Params) -> Value {
         gaps.push("manifests do not say where pods run");
     }
     let is_complete = gaps.is_empty() && snapshot.problems.is_empty();
-    // As under the edition, a drain that takes a database down needs an accepted risk.
-    let drains = Drains::new(inventory, &snapshot.view.policies, true, snapshot.now);
+    let drains = Drains::new(inventory, &snapshot.view.policies, snapshot.now);
     let nodes = inventory.nodes().filter(|(_, node)| params.finds(&[&node.name, &node.zone]));
     let nodes: Vec<NodeId> = nodes.map(|(id, _)| id).collect();
     let describe = |id: &NodeId| {

@@ -37,7 +37,6 @@ use tokio::runtime::Runtime;
 use tokio::sync::watch;
 
 use crate::cli::inputs::cluster::ClusterArgs;
-use crate::cli::inputs::edition::EditionArgs;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::project::{HasInputs, Inputs};
@@ -61,8 +60,6 @@ pub(crate) struct UiArgs {
     /// Time at which to show the world, in RFC 3339 format. Defaults to the current time
     #[arg(long, requires = "world")]
     now: Option<Timestamp>,
-    #[command(flatten)]
-    edition: EditionArgs,
     #[arg(skip)]
     project_policies: Vec<String>,
 }
@@ -76,18 +73,16 @@ impl UiArgs {
                 "--namespace requires a live cluster, expected --context"
             );
             let manifests = self.cluster.read_world()?;
-            let source =
-                Source::world(manifests, world.join(", "), self.now, &self.given_policies()?)?;
+            let source = Source::world(
+                manifests,
+                world.join(", "),
+                self.now,
+                &PolicyOverride::read(&self.project_policies)?,
+            )?;
             return serve(async || Ok(source), self.port, out);
         }
         let source = async || Box::pin(Source::live(live, self.namespace.clone())).await;
         serve(source, self.port, out)
-    }
-
-    /// The policies of the project are shown in a world only if they add to its own.
-    fn given_policies(&self) -> anyhow::Result<PolicyOverride> {
-        let adds_up = self.edition.defaults().baseline.is_some();
-        PolicyOverride::read_in(if adds_up { &self.project_policies } else { &[] }, self.edition)
     }
 }
 
@@ -127,7 +122,6 @@ impl HasInputs for UiArgs {
     fn inputs(&mut self) -> Inputs<'_> {
         Inputs {
             as_of: Some(&mut self.now),
-            edition: Some(&mut self.edition),
             ..Inputs::of_cluster(&mut self.cluster, Some(&mut self.project_policies))
         }
     }
@@ -143,7 +137,7 @@ impl FleetCommand for UiArgs {
                 "--namespace requires a live cluster, expected --context"
             );
             let worlds = fleet.read(self, |args| args.cluster.read_world()).results.into_iter();
-            let given = self.given_policies()?;
+            let given = PolicyOverride::read(&self.project_policies)?;
             let clusters = worlds.map(|(name, world)| {
                 Source::world(world, name, self.now, &given).map(Cluster::single)
             });

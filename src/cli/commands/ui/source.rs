@@ -31,6 +31,7 @@ use crate::cluster::k8s::stored_runs::EMERGENCY_STOP;
 use crate::cluster::k8s::view::ViewSource as _;
 use crate::cluster::k8s::watch::{Mirror, Watch, namespaced_client};
 use crate::guard::policy::PolicySet;
+use crate::guard::policy::with_built_in;
 use crate::model::inventory::Origin;
 use crate::run::history::HISTORY_PAGE;
 use crate::run::sanctioned::KIND;
@@ -395,6 +396,7 @@ fn live_problems(
 impl Snapshot {
     /// Returns the objects of one of the kinds that other objects are judged by.
     pub(super) fn policy_objects(&self, kind: &'static str) -> impl Iterator<Item = &Object> {
-        self.objects.iter().map(Arc::as_ref).filter(move |it| it.is(GROUP, kind))
+        let all = with_built_in(self.objects.iter().map(Arc::as_ref));
+        all.into_iter().filter(move |object| object.is(GROUP, kind))
     }
 }

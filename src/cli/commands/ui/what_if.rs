@@ -177,7 +177,7 @@ fn with_edit(
     };
     let existing = snapshot.policy_objects(POLICY).chain(snapshot.policy_objects(EXEMPTION));
     let kept = existing.filter(|it| !typed().chain(edited).any(|other| is_same(it, other)));
-    Ok(PolicySet::in_force(kept.chain(typed())))
+    Ok(PolicySet::of_cluster(kept.chain(typed())))
 }
 
 fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value {

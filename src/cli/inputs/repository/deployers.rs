@@ -24,7 +24,7 @@ use crate::cli::inputs::manifest::Manifest;
 const FLUX_KUSTOMIZE: &str = "kustomize.toolkit.fluxcd.io";
 const FLUX_HELM: &str = "helm.toolkit.fluxcd.io";
 pub(super) const ARGO: &str = "argoproj.io";
-pub(super) const RENDER_IT: &str = "pipe what the controller would apply, and your databases, to `firebreak check - --require-world`, and leave these files out with --exclude";
+pub(super) const RENDER_IT: &str = "pipe what the controller would apply, and your databases, to `firebreak check -`, and leave these files out with --exclude";
 
 /// Annotation that firebreak gives to a deployer or setting in which it could not expand a variable.
 pub(super) const UNKNOWN_VARIABLE: &str = "firebreak.dev/unknown-variable";

@@ -75,7 +75,8 @@ pub(crate) struct RepositoryArgs {
     /// Also read the untracked files that .gitignore excludes
     #[arg(long)]
     no_ignore: bool,
-    /// Fail instead of warning if a manifest, kustomization or chart cannot be read or rendered
+    /// Fail on every manifest, kustomization or chart that cannot be read or rendered. `check` always
+    /// does, but with --base only if the change touches it
     #[arg(long)]
     pub(crate) require_rendered: bool,
     /// Values file for Helm charts. Can be repeated; later files take precedence

@@ -10,14 +10,7 @@ const CHECKS: &str = include_str!("../../../../docs/reference/denial-reasons.md"
 const REVIEW_SECTION: &str = "reference/policies.md#reviewing-a-policy-change";
 
 /// Findings that are not policy violations: reason, documentation page and explanation.
-const OTHER_REASONS: [(&str, &str, &str); 12] = [
-    (
-        "NotEvaluated",
-        "reference/command-line.md#without-a-cluster",
-        "The files do not define the pods that a chaos object targets, so only some limits were \
-         judged.\n\n*Why:* the object may still hit a primary or break a quorum. *Fix:* specify \
-         `--world` or `--context`. `--require-world` makes this a failure.",
-    ),
+const OTHER_REASONS: [(&str, &str, &str); 11] = [
     (
         "NotRendered",
         "guides/ci.md#repositories",

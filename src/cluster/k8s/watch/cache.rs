@@ -18,7 +18,6 @@ use super::list_watch::{Change, empty_cluster};
 use super::served::ServedKind;
 use super::subscriptions::Subscriptions;
 use crate::admit::view::View;
-use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::Accounts;
@@ -143,7 +142,7 @@ impl CacheWriter {
         self.dirty_parts.policies |=
             served.group == GROUP && !["EmergencyStop", RESTORE_TEST].contains(&&*served.kind);
         self.dirty_parts.backups |= BackupCache::depends_on(&served.group, &served.kind);
-        let decides_kinds = served.group == GROUP && [PROFILE, POLICY].contains(&&*served.kind);
+        let decides_kinds = served.group == GROUP && served.kind == PROFILE;
         let kind = || (served.group.clone(), served.kind.clone());
         match change {
             Change::Appeared(_) | Change::Unlistable(..) => drop(self.watched.insert(kind())),
@@ -174,19 +173,10 @@ impl CacheWriter {
         }
     }
 
-    /// Triggers discovery if the custom resources that profiles read have changed, or the need for
-    /// claims has. New custom resources count as unknown until then.
+    /// Triggers discovery if the custom resources that profiles read have changed. New
+    /// custom resources count as unknown until then.
     fn update_wanted_kinds(&mut self) {
-        let needs_claims = |policy: &Object| {
-            let policy = with_edition_defaults(policy);
-            ["deletions", "updates"]
-                .iter()
-                .any(|section| policy.value()["spec"][section].is_object())
-        };
-        let after = Arc::new(WantedKinds {
-            skips_claims: !self.cluster.all(GROUP, POLICY).any(needs_claims),
-            ..WantedKinds::with_profiles(self.cluster.all(GROUP, PROFILE))
-        });
+        let after = Arc::new(WantedKinds::with_profiles(self.cluster.all(GROUP, PROFILE)));
         let before = self.context.health_registry.wanted.swap(Arc::clone(&after));
         let changed = after.of_profiles.symmetric_difference(&before.of_profiles);
         for entry @ (group, kind) in changed.filter(|it| !self.watched.contains(*it)) {
@@ -334,15 +324,15 @@ fn not_listed_yet(health: &WatchHealth) -> String {
     format!("{} has not been listed yet", health.served.resource())
 }
 
-/// Compiles the policies and exemptions of a cluster. If policies cannot be listed, the result
-/// permits nothing.
+/// Compiles the policies and exemptions of a cluster, with the built-in ones. If policies cannot be
+/// listed, the result permits nothing.
 #[must_use]
 pub fn policies(cluster: &ClusterCache) -> PolicySet {
     let kinds = [POLICY, EXEMPTION];
     let objects = kinds.into_iter().flat_map(|kind| cluster.all(GROUP, kind));
     match cluster.list_error(GROUP, POLICY) {
         Some(reason) => PolicySet::unknown(reason),
-        None => PolicySet::in_force(objects),
+        None => PolicySet::of_cluster(objects),
     }
 }
 

@@ -13,7 +13,7 @@ use super::requests::{self, WatchError};
 use super::served::ServedKind;
 use crate::api::policy::{GROUP, VERSION};
 use crate::base::object::Object;
-use crate::model::inventory::{CLAIM, profile_resources, watched_group_kinds};
+use crate::model::inventory::{profile_resources, watched_group_kinds};
 
 /// API group and kind; the kind is `*` for every kind of the group.
 type Kind = (&'static str, &'static str);
@@ -42,23 +42,20 @@ static KINDS: LazyLock<BTreeSet<Kind>> = LazyLock::new(|| {
 pub(super) struct WantedKinds {
     /// API group and kind of the custom resources, without those among the fixed kinds.
     pub(super) of_profiles: BTreeSet<(String, String)>,
-    /// Whether claims are left out. They are numerous, and only the guard on deletions needs to watch them.
-    pub(super) skips_claims: bool,
 }
 
 impl WantedKinds {
     pub(super) fn with_profiles<'o>(profiles: impl Iterator<Item = &'o Object>) -> Self {
         let mut of_profiles = profile_resources(profiles);
         of_profiles.retain(|(group, kind)| !Self::default().contains(group, kind));
-        Self { of_profiles, skips_claims: false }
+        Self { of_profiles }
     }
 
     fn of_group<'s>(&'s self, group: &'s str) -> impl Iterator<Item = &'s str> {
         let own = self.of_profiles.iter();
         let own = own.map(|(group, kind)| (group.as_str(), kind.as_str()));
         let all = own.chain(KINDS.iter().map(|(group, kind)| (*group, *kind)));
-        all.filter(move |it| it.0 == group && !(self.skips_claims && *it == ("", CLAIM)))
-            .map(|it| it.1)
+        all.filter(move |it| it.0 == group).map(|it| it.1)
     }
 
     fn contains(&self, group: &str, kind: &str) -> bool {

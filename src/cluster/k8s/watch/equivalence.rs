@@ -237,7 +237,7 @@ fn check_changes(name: &str, world: &[Object], policies: &[PolicySet; 2], seed: 
 #[test]
 fn any_changes_give_what_a_fresh_build_gives() {
     let seed = std::env::var("FIREBREAK_SEED").map_or(1, |text| text.parse().unwrap());
-    let policies = [WITHOUT_ISOLATION, include_str!("../../../../policies/default.yaml")]
+    let policies = [WITHOUT_ISOLATION, crate::guard::policy::BUILT_IN_POLICIES]
         .map(|text| PolicySet::in_force(&parse(text)));
     let mut worlds = BTreeMap::new();
     for directory in ["assessment", "assurance", "backup-evidence", "deletions", "risks", "teams"] {

@@ -172,10 +172,7 @@ impl HealthRegistry {
             kinds: ArcSwap::default(),
             writer: WatchHealth::new(ServedKind::named("", "", "Inventory", "the inventory")),
             discovered: AtomicBool::new(false),
-            wanted: ArcSwap::from_pointee(WantedKinds {
-                skips_claims: true,
-                ..WantedKinds::default()
-            }),
+            wanted: ArcSwap::default(),
         }
     }
 

@@ -10,9 +10,8 @@ use crate::guard::policy::{Policy, PolicyCase, PolicySet, Reason, Violation};
 use crate::model::inventory::{Group, PodId, SoleWriter, Writer};
 
 pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
-    if context.policy.database_limits().and_then(|limits| limits.write_stalls)
-        != Some(Strictness::Deny)
-    {
+    let limits = context.policy.database_limits();
+    if limits.is_none_or(|limits| limits.write_stalls == Some(Strictness::Warn)) {
         return Vec::new();
     }
     let mut stalls = write_stalls(context.case);

@@ -70,7 +70,7 @@ impl Supervisor {
         let [policies, exemptions] = [POLICY, EXEMPTION].map(|it| kind_ref(GROUP, VERSION, it, ""));
         let (policies, exemptions) =
             tokio::try_join!(self.list(&policies), self.list(&exemptions))?;
-        if PolicySet::in_force(policies.iter().chain(&exemptions)).edition() == cached.edition() {
+        if PolicySet::of_cluster(policies.iter().chain(&exemptions)).edition() == cached.edition() {
             Ok(())
         } else {
             Err("a policy or exemption has changed".to_owned())

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::sync::Arc;
 
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::server::webhook::handlers::ValidatingWebhook;
 use serde_json::Value;
 
@@ -59,7 +59,7 @@ fn cli_outcome(result: &Value) -> Outcome {
 
 #[tokio::test]
 async fn webhook_and_cli_agree_on_every_example() {
-    let guard = guard(DEFAULT_POLICIES);
+    let guard = guard(BUILT_IN_POLICIES);
     let mut cli_outcomes = run_check("examples");
     let examples = examples::examples().unwrap();
     assert!(cli_outcomes.len() > 60, "only {} files were judged", cli_outcomes.len());
@@ -81,7 +81,7 @@ async fn webhook_and_cli_agree_on_every_example() {
 
 #[tokio::test]
 async fn webhook_and_cli_agree_on_every_recorded_review() {
-    let guard = guard(DEFAULT_POLICIES);
+    let guard = guard(BUILT_IN_POLICIES);
     let mut cli_outcomes = run_check("tests/data/reviews");
     assert!(cli_outcomes.len() > 20, "only {} files were judged", cli_outcomes.len());
     let mut count = 0;

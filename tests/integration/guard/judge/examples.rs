@@ -7,10 +7,10 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use firebreak::backup;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::databases::BackupContextSource;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::report::backup_defaults;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use serde_json::Value;
 
 use crate::server::webhook::validating::{guard, send};
@@ -118,7 +118,7 @@ fn every_example_database_gets_its_expected_backup_defaults() {
 #[tokio::test]
 async fn every_example_gets_its_expected_verdict() {
     let mut failures = Vec::new();
-    let guard = guard(DEFAULT_POLICIES);
+    let guard = guard(BUILT_IN_POLICIES);
     for example in examples::examples().unwrap() {
         let (_, body) = send(Arc::clone(&guard), example.review.to_string()).await;
         let review: Value = serde_json::from_str(&body).unwrap();

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 
 use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::guard::judge::{Change, Decision, Suggestion, Verdict, apply, judge};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::{PolicySet, Reason, Violation};
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::{Value, json};
@@ -166,7 +166,7 @@ fn denials() -> Vec<(usize, Object, Verdict)> {
 
 fn fixtures() -> &'static [Fixture; 2] {
     static FIXTURES: std::sync::OnceLock<[Fixture; 2]> = std::sync::OnceLock::new();
-    FIXTURES.get_or_init(|| [Fixture::with(DEFAULT_POLICIES), Fixture::with(NUMERIC_POLICY)])
+    FIXTURES.get_or_init(|| [Fixture::with(BUILT_IN_POLICIES), Fixture::with(NUMERIC_POLICY)])
 }
 
 #[test]

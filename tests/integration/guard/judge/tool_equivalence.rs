@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use firebreak::base::object::Object;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::examples::Example;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::k8s::review;
 use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::Value;
@@ -46,7 +46,7 @@ fn verdict(review: &Value) -> Verdict {
     let world = examples::world().unwrap().into_iter();
     let world: Vec<Object> = world.map(|manifest| manifest.object).collect();
     let inventory = Inventory::from_objects(&world, Origin::Recorded);
-    let policies = ManifestReader::default().read_text("default", DEFAULT_POLICIES);
+    let policies = ManifestReader::default().read_text("default", BUILT_IN_POLICIES);
     let policies: Vec<Object> = policies.manifests.into_iter().map(|it| it.object).collect();
     let policies = PolicySet::compile(&policies).unwrap();
     let (_, request) = review::read(review.to_string().as_bytes()).unwrap();

@@ -11,12 +11,10 @@ use firebreak::api::history::HistoryPage;
 use firebreak::api::ledger::BlastLedger;
 use firebreak::api::notification::NotificationRoute;
 use firebreak::api::policy::BlastRadiusPolicy;
-use firebreak::api::policy::edition::with_edition_defaults;
 use firebreak::api::policy::exemption::Exemption;
 use firebreak::api::profile::DatabaseProfile;
 use firebreak::api::restore_test::RestoreTest;
 use firebreak::api::stop::EmergencyStop;
-use firebreak::base::object::Object;
 use regex::Regex;
 use serde::Serialize;
 use serde::de::DeserializeOwned;
@@ -95,11 +93,7 @@ fn round_trip(object: &Value) -> serde_json::Result<Value> {
     match object["kind"].as_str().unwrap() {
         "BackupDefaults" => through::<BackupDefaults>(object),
         "BlastLedger" => through::<BlastLedger>(object),
-        "BlastRadiusPolicy" => {
-            // The edition supplies fields that the struct requires.
-            let policy = Object::new(object.clone()).map_err(serde::de::Error::custom)?;
-            through::<BlastRadiusPolicy>(with_edition_defaults(&policy).value())
-        }
+        "BlastRadiusPolicy" => through::<BlastRadiusPolicy>(object),
         "DatabaseProfile" => through::<DatabaseProfile>(object),
         "EmergencyStop" => through::<EmergencyStop>(object),
         "Exemption" => through::<Exemption>(object),

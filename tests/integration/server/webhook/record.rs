@@ -14,7 +14,6 @@ use firebreak::base::object::Object;
 use firebreak::base::pseudonymize::Pseudonymizer;
 use firebreak::base::request::{Request, User};
 use firebreak::cli::commands::replay::case::to_test;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::config::RecordingConfig;
@@ -23,6 +22,7 @@ use firebreak::cluster::k8s::watch::policies;
 use firebreak::cluster::telemetry::metrics::metrics;
 use firebreak::guard::judge::{Decision, judge};
 use firebreak::guard::ledger::build_reservation;
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::model::inventory::{ClusterCache, Inventory};
 use firebreak::server::recording::{JudgeInputs, RecordedReview, Recorder, VerdictInputs};
 use firebreak::server::webhook::handlers::ValidatingWebhook;
@@ -43,7 +43,7 @@ const DOCUMENTED_REVIEWS: &str = "docs/examples/recordings";
 /// Returns a view that retains its source objects for recording, with the default policies.
 pub(crate) fn view(world: Vec<Object>) -> View {
     let mut cluster = ClusterCache::recording();
-    let parsed = ManifestReader::default().read_text("policies", DEFAULT_POLICIES);
+    let parsed = ManifestReader::default().read_text("policies", BUILT_IN_POLICIES);
     let shipped = parsed.manifests.into_iter().map(|it| it.object);
     for object in world.into_iter().chain(shipped) {
         cluster.put(object);

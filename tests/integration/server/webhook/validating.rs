@@ -10,10 +10,10 @@ use axum::body::Body;
 use axum::http::{Request, StatusCode};
 use firebreak::admit::view::View;
 use firebreak::base::object::Object;
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::cluster::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::connections::ListenerPhase;
@@ -85,7 +85,7 @@ fn kill_all_of_pxc() -> Value {
 #[tokio::test]
 async fn denial_carries_uid_code_causes_and_fields() {
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
-    let (status, body) = send(guard(DEFAULT_POLICIES), body).await;
+    let (status, body) = send(guard(BUILT_IN_POLICIES), body).await;
     assert_eq!(status, StatusCode::OK);
     let reply: Value = serde_json::from_str(&body).unwrap();
     let response = &reply["response"];
@@ -109,7 +109,7 @@ async fn policy_that_selects_nothing_is_admitted_with_a_warning() {
         let policy = blast_radius_policy("prod", &json!({"protects": {"namespaces": [namespace]}}));
         let mut body = review("BlastRadiusPolicy", &policy);
         body["request"]["kind"]["group"] = json!("firebreak.dev");
-        let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
+        let (_, body) = send(guard(BUILT_IN_POLICIES), body.to_string()).await;
         let reply: Value = serde_json::from_str(&body).unwrap();
         assert_eq!(reply["response"]["allowed"], true);
         reply["response"]["warnings"].clone()
@@ -133,7 +133,7 @@ async fn without_a_policy_everything_is_allowed_with_a_warning() {
 #[tokio::test]
 async fn non_chaos_object_is_allowed_without_warnings() {
     let object = json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x"}});
-    let (_, body) = send(guard(DEFAULT_POLICIES), review("ConfigMap", &object).to_string()).await;
+    let (_, body) = send(guard(BUILT_IN_POLICIES), review("ConfigMap", &object).to_string()).await;
     let reply: Value = serde_json::from_str(&body).unwrap();
     assert_eq!(reply["response"], json!({"uid": "a-uid", "allowed": true}));
 }
@@ -198,11 +198,11 @@ async fn unparsable_review_is_denied_with_its_uid() {
 async fn managed_fields_are_skipped_at_any_depth() {
     let nested = "[".repeat(100_000) + &"]".repeat(100_000);
     let body = review("PodChaos", &kill_all_of_pxc()).to_string();
-    let plain = send(guard(DEFAULT_POLICIES), body.clone()).await;
+    let plain = send(guard(BUILT_IN_POLICIES), body.clone()).await;
     let fields = format!(r#""metadata":{{"managedFields":{nested},"#);
     let with = body.replace(r#""metadata":{"#, &fields);
     assert!(with.len() > body.len());
-    assert_eq!(send(guard(DEFAULT_POLICIES), with).await, plain);
+    assert_eq!(send(guard(BUILT_IN_POLICIES), with).await, plain);
 }
 
 #[tokio::test]
@@ -235,7 +235,7 @@ async fn warnings_stay_within_individual_and_total_limits() {
 
 #[tokio::test]
 async fn unlisted_inventory_fails_closed() {
-    let base = guard(DEFAULT_POLICIES);
+    let base = guard(BUILT_IN_POLICIES);
     let view = View {
         inventory: Inventory::new_unavailable("pods have not been listed yet").into(),
         ..base.outlook.view(examples::now())
@@ -358,7 +358,7 @@ async fn eviction_is_denied_with_429_like_a_pdb() {
     body["request"]["kind"] = json!({"group": "policy", "version": "v1", "kind": "Eviction"});
     body["request"]["subResource"] = json!("eviction");
     body["request"]["namespace"] = json!("databases");
-    let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
+    let (_, body) = send(guard(BUILT_IN_POLICIES), body.to_string()).await;
     let reply: Value = serde_json::from_str(&body).unwrap();
     let response = &reply["response"];
     assert_eq!(response["status"]["code"], 429);
@@ -385,7 +385,7 @@ async fn experiment_whose_runs_would_be_denied_is_admitted_with_a_warning() {
         let mut body = review("SanctionedExperiment", &experiment);
         body["request"]["kind"]["group"] = json!("firebreak.dev");
         body["request"]["namespace"] = json!("databases");
-        let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
+        let (_, body) = send(guard(BUILT_IN_POLICIES), body.to_string()).await;
         let reply: Value = serde_json::from_str(&body).unwrap();
         assert_eq!(reply["response"]["allowed"], true, "{reply}");
         let warning = reply["response"]["warnings"][0].as_str();
@@ -408,7 +408,7 @@ async fn experiment_that_cannot_run_is_admitted_with_the_fix() {
         let mut body = review("SanctionedExperiment", &experiment);
         body["request"]["kind"]["group"] = json!("firebreak.dev");
         body["request"]["namespace"] = json!("pake-api");
-        let (_, body) = send(guard(DEFAULT_POLICIES), body.to_string()).await;
+        let (_, body) = send(guard(BUILT_IN_POLICIES), body.to_string()).await;
         let reply: Value = serde_json::from_str(&body).unwrap();
         assert_eq!(reply["response"]["allowed"], true, "{reply}");
         let warning = reply["response"]["warnings"][0].as_str().unwrap();

@@ -8,9 +8,9 @@ mod unsupported;
 
 use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples;
 use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::{Enforcement, PolicySet, Violation};
 use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
@@ -52,7 +52,7 @@ impl Shop {
             let owner = ["postgresql.cnpg.io/v1", "Cluster", "pg"];
             all.push(pod("pg", number, owner, labels));
         }
-        Self { objects: all, policies: World::from_yaml(DEFAULT_POLICIES).to_objects() }
+        Self { objects: all, policies: World::from_yaml(BUILT_IN_POLICIES).to_objects() }
     }
 
     fn with(mut self, object: Value) -> Self {

@@ -1,7 +1,7 @@
-//! Editions, and the gate for pull requests under one.
+//! The defaults of policies and commands, and the gate for pull requests.
 
 mod base;
-mod edition;
+mod defaults;
 mod init;
 mod permissions;
 mod random_edits;
@@ -20,7 +20,7 @@ use crate::support::world::World;
 const PROJECT: &str = ".firebreak.yaml";
 const KILL_FILE: &str = "apps/kill.yaml";
 
-/// Returns a repository of the edition, in which Flux deploys one database. It has no policy of its own.
+/// Returns a repository in which Flux deploys one database. It has no policy of its own.
 fn repository() -> Repository {
     let repository = Repository::deployed_by(&flux("apps", &json!({})));
     repository.remove("policy.yaml").write(PROJECT, &project(&json!({}))).commit();

@@ -16,7 +16,7 @@ fn repository(database: &Value) -> Repository {
 }
 
 fn check(repository: &Repository) -> CommandOutput {
-    repository.check(&["--strict"])
+    repository.check(&[])
 }
 
 fn risks(repository: &Repository) -> CommandOutput {
@@ -172,7 +172,7 @@ fn change_cannot_allow_its_own_chaos() {
 #[test]
 fn added_policy_leaves_the_others_in_place() {
     let repository = repository(&database("orders"));
-    repository.0.add("apps/default.yaml", include_str!("../../../../policies/default.yaml"));
+    repository.0.add("apps/default.yaml", include_str!("../../../../policies/baseline.yaml"));
     repository
         .write("extra.yaml", &policy(&json!({"limits": {"maxPods": 5}})))
         .write("apps/kill.yaml", &kill("kill", "orders"));
@@ -182,7 +182,7 @@ fn added_policy_leaves_the_others_in_place() {
         &["kill is allowed"],
     );
     assert_output(
-        &repository.0.run(&["check", "apps", "--add-policy=extra.yaml"]),
+        &repository.0.run(&["check", "apps", "--policy=extra.yaml"]),
         1,
         &["PrimaryAtRisk", "keep"],
     );
@@ -193,7 +193,7 @@ fn database_that_leaves_the_checked_paths_is_not_removed() {
     let repository = repository(&database("orders"));
     repository.remove(DATABASE_FILE).write("apps/a/orders.yaml", &database("orders"));
     repository.write("apps/a/sales.yaml", &database("sales")).commit();
-    let check_part = || repository.0.run(&["check", "apps/a", "--base=HEAD", "--strict"]);
+    let check_part = || repository.0.run(&["check", "apps/a", "--base=HEAD"]);
     repository.remove("apps/a/orders.yaml");
     assert_fails_for(&check_part(), "shop/orders");
     repository.write("apps/b/orders.yaml", &database("orders"));
@@ -434,7 +434,7 @@ fn change_cannot_exclude_itself() {
 #[test]
 fn change_cannot_narrow_the_paths_around_itself() {
     let repository = repository(&database("orders"));
-    let check = || repository.0.run(&["check", "--base=HEAD", "--strict", "--now", NOW]);
+    let check = || repository.0.run(&["check", "--base=HEAD", "--now", NOW]);
     let unrelated = in_shop("v1", "ConfigMap", "unrelated", &json!({}));
     repository.write("other/settings.yaml", &unrelated);
     repository.write(".firebreak.yaml", &json!({"paths": ["other", DATABASE_FILE]})).commit();

@@ -9,7 +9,7 @@ use crate::support::objects::{annotated, merged};
 use crate::support::shop::assert_output;
 use crate::support::world::World;
 
-const FLAGS: [&str; 2] = ["--world=world.json", "--strict"];
+const FLAGS: [&str; 1] = ["--world=world.json"];
 
 fn requiring(requirement: &str) -> Value {
     policy(&json!({"deletions": {"require": requirement}}))

@@ -62,7 +62,7 @@ fn verdict(
     pods: usize,
 ) -> (bool, BTreeSet<String>) {
     let mut policies =
-        World::from_yaml(include_str!("../../../../policies/default.yaml")).to_objects();
+        World::from_yaml(include_str!("../../../../policies/baseline.yaml")).to_objects();
     // It would deny everything in the namespace of Rook.
     policies.retain(|policy| policy.reference().name != "default-system");
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",

@@ -1,4 +1,4 @@
-//! Verdicts of `policies/default.yaml` on pod kills, for each shipped DatabaseProfile.
+//! Verdicts of `policies/baseline.yaml` on pod kills, for each shipped DatabaseProfile.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -16,11 +16,11 @@ use crate::support::objects::resource;
 use crate::support::systems::{System, SystemState, systems};
 use crate::support::world::World;
 
-/// Judges the kill of these pods by `policies/default.yaml`.
+/// Judges the kill of these pods by `policies/baseline.yaml`.
 fn judge_kill(world: &Inventory, pods: &str) -> Verdict {
     static POLICIES: LazyLock<PolicySet> = LazyLock::new(|| {
         let policies =
-            World::from_yaml(include_str!("../../../../policies/default.yaml")).to_objects();
+            World::from_yaml(include_str!("../../../../policies/baseline.yaml")).to_objects();
         PolicySet::compile(&policies).unwrap()
     });
     let pods: Vec<&str> = pods.split(' ').collect();

@@ -71,7 +71,7 @@ status:
   message: recovered in 18.6-19.1s, within the deadline of 60s
   score: 100
   primaryTold: true
-  policyNames: [default, default-databases]
+  policyNames: [baseline]
   pinned: [{namespace: databases, name: pg-eu-2, uid: example, primary: true}]
   askedAt: '2026-11-17T09:02:47Z'
   injectedAt: '2026-11-17T09:02:47.4Z'
@@ -140,7 +140,7 @@ status:
   message: not recovered within the deadline of 2m
   score: 0
   primaryTold: true
-  policyNames: [default, default-databases]
+  policyNames: [baseline]
   pinned: [{namespace: cnpg-test, name: test-cluster-3, uid: example}]
   askedAt: '2026-11-18T11:00:47Z'
   injectedAt: '2026-11-18T11:00:50Z'
@@ -258,7 +258,7 @@ metadata: {name: example-failover}
 spec:
   reason: Weekly failover drill
   approvedBy: example-platform-team
-  policies: [default-databases]
+  policies: [baseline]
   permits: [PrimaryAtRisk]
   primary: Allowed
   objects: {namespaces: [databases], names: [example-failover-*]}

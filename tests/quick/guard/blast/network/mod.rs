@@ -9,10 +9,10 @@ use std::collections::BTreeSet;
 
 use firebreak::base::object::Object;
 use firebreak::base::request::{Request, User};
-use firebreak::cli::inputs::DEFAULT_POLICIES;
 use firebreak::cli::inputs::examples::now;
 use firebreak::cli::inputs::manifest::ManifestReader;
 use firebreak::guard::judge::{Verdict, judge};
+use firebreak::guard::policy::BUILT_IN_POLICIES;
 use firebreak::guard::policy::PolicySet;
 use firebreak::model::inventory::{Inventory, Origin, find_live};
 use serde_json::{Value, json};
@@ -85,7 +85,7 @@ fn inventory(objects: Vec<Value>) -> Inventory {
 }
 
 fn default_policies() -> PolicySet {
-    let read = ManifestReader::default().read_text("default", DEFAULT_POLICIES);
+    let read = ManifestReader::default().read_text("default", BUILT_IN_POLICIES);
     let policies: Vec<Object> = read.manifests.into_iter().map(|it| it.object).collect();
     PolicySet::compile(&policies).unwrap()
 }
