@@ -82,7 +82,9 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
     }
     let matches = matches?;
     // No command reads the flags of the root, so one that was not moved would be ignored.
-    let mut flags = root.get_arguments().map(|flag| flag.get_id().as_str());
+    // The edition only has to be a known one.
+    let mut flags =
+        root.get_arguments().map(|flag| flag.get_id().as_str()).filter(|id| *id != "edition");
     if let Some(flag) = flags.find(|id| matches.value_source(id) == Some(ValueSource::CommandLine))
     {
         let message =

@@ -183,6 +183,12 @@ impl Case<'_> {
         if !loss.is_destructive() && !rule.even_if_data_stays {
             return None;
         }
+
+        // A database that never got a volume has nothing to lose, and deleting it is how a failed start is repaired.
+        if self.has_cluster && loss.keeps_data() && loss.kept_volumes().is_empty() {
+            return None;
+        }
+
         let group = loss.group;
         let lapse = self.lapse(confirmation, rule);
         let gap = backup_gap(loss, self.inventory, rule.max_age(), self.now);

@@ -70,8 +70,8 @@ fn every_format_and_the_period_report_have_the_same_findings() {
         report["summary"]
     );
     for command in [
-        "risks --all",
-        "risks -omarkdown",
+        "risks --all --fail-on=never",
+        "risks -omarkdown --fail-on=never",
         "report --since=30d -omarkdown",
         "report --since=30d -ohtml",
     ] {
@@ -85,6 +85,7 @@ fn every_format_and_the_period_report_have_the_same_findings() {
 #[test]
 fn flags_select_gate_and_reject() {
     let mut world = World::with_postgres(&[0, 1, 2]);
+    world.report_healthy();
     let hostile = "2027-01-01 a|b <img>\n::error::forged \u{1b}[2J";
     world.patch(
         "pg",

@@ -9,6 +9,19 @@ use crate::support::topology::{HOST, ZONE};
 use crate::support::world::World;
 
 impl World {
+    /// Gives the database `pg` the status of a healthy one, without which the built-in policies spare every member.
+    pub(crate) fn report_healthy(&mut self) {
+        let status = json!({"phase": "Cluster in healthy state", "readyInstances": 3, "currentPrimary": "pg-0", "targetPrimary": "pg-0",
+            "conditions": [{"type": "Ready", "status": "True"}]});
+        self.patch("pg", &json!({"status": status}));
+    }
+
+    fn accept_downtime(&mut self) {
+        let accepted =
+            json!({"firebreak.dev/accept-risk.NodeLossTakesAllMembers": "2026-12-31 it is a test"});
+        self.patch("pg", &json!({"metadata": {"annotations": accepted}}));
+    }
+
     fn order(&self) -> Value {
         self.risks(&["--drain-order", "-ojson"]).json()
     }
@@ -181,6 +194,7 @@ fn proxy_and_member_of_one_database_are_in_different_waves() {
 #[test]
 fn order_goes_on_with_the_labelled_nodes_and_ends() {
     let mut world = World::with_postgres(&[0, 1, 2]);
+    world.report_healthy();
     let commands = |world: &World| -> Vec<String> {
         let steps = world.order()["waves"][0]["steps"].clone();
         items(&steps).iter().filter_map(|step| Some(step["command"].as_str()?.to_owned())).collect()
@@ -190,7 +204,7 @@ fn order_goes_on_with_the_labelled_nodes_and_ends() {
         [
             "kubectl label nodes --all firebreak.dev/drain=pending",
             "kubectl cnpg promote --namespace db pg pg-2",
-            "firebreak risks --may-drain n0,n3 --no-downtime --wait 15m && kubectl drain n0 n3 --ignore-daemonsets --delete-emptydir-data --timeout 15m",
+            "firebreak risks --may-drain n0,n3 --wait 15m && kubectl drain n0 n3 --ignore-daemonsets --delete-emptydir-data --timeout 15m",
             "kubectl label nodes n0 n3 firebreak.dev/drain- && kubectl uncordon n0 n3",
             "firebreak risks --drain-order --wait 15m",
         ]
@@ -205,16 +219,17 @@ fn order_goes_on_with_the_labelled_nodes_and_ends() {
 }
 
 #[test]
-fn node_of_a_lone_database_is_in_a_wave_whose_gate_opens() {
+fn node_of_a_lone_database_is_in_a_wave_once_its_downtime_is_accepted() {
     let mut world = World::with_postgres(&[0]);
-    assert_eq!(items(&world.order()["blocked"]).len(), 1, "its data would be lost");
     world.mount("pg-0", None);
+    assert_eq!(items(&world.order()["blocked"]).len(), 1);
+    assert_eq!(world.risks(&["--drain-order"]).code, Some(1));
+
+    world.accept_downtime();
     assert!(items(&world.order()["blocked"]).is_empty());
     let text = world.risks(&["--drain-order", "--wave-size=4"]).out;
-    assert!(text.contains("takes all members") && text.contains("db/pg is down"), "{text}");
-    assert!(text.contains("--may-drain") && !text.contains("--no-downtime"), "{text}");
+    assert!(text.contains("db/pg is down") && text.contains("--may-drain"), "{text}");
     world.assert_answer("n0", 0, "A database goes down");
-    assert_eq!(world.risks(&["--drain-order", "--no-downtime"]).code, Some(1));
 }
 
 #[test]
@@ -231,9 +246,10 @@ fn blocked_control_plane_node_holds_back_the_workers() {
 #[test]
 fn order_prints_no_wave_that_the_policies_deny() {
     let mut world = World::with_postgres(&[0, 1, 2]);
+    world.report_healthy();
     world.policy(&json!({"limits": {"database": {}}}));
     assert_eq!(world.order()["blocked"], json!([]));
-    world.patch("own", &json!({"spec": {"windows": {"timeZone": "UTC", "allow": [{"days": ["Sun"], "from": "02:00", "to": "04:00"}]}}}));
+    world.patch("own", &json!({"spec": {"drains": {"judgeAs": "Chaos"}, "windows": {"timeZone": "UTC", "allow": [{"days": ["Sun"], "from": "02:00", "to": "04:00"}]}}}));
     let order = world.order();
     assert_eq!(order["waves"][0]["nodes"], json!(["n3"]));
     assert!(
@@ -278,20 +294,16 @@ fn gate_waits_for_members_budgets_and_switchovers() {
 }
 
 #[test]
-fn gate_announces_a_single_member_unless_a_policy_holds_it() {
+fn gate_refuses_a_single_member_until_that_is_accepted_and_no_policy_holds_it() {
     let mut world = World::with_postgres(&[0]);
+    world.mount("pg-0", None);
+    world.assert_answer("n0", 1, "accept its downtime");
+    assert_eq!(world.risks(&["--may-drain=n0", "--no-downtime", "--edition=2027"]).code, Some(1));
+
+    world.accept_downtime();
     world.assert_answer("n0", 0, "A database goes down");
-    world.assert_answer("n0", 0, "its data may be LOST");
-    world.assert_answer("n0", 0, "--edition 2027");
-    assert_eq!(world.risks(&["--may-drain=n0", "--edition=2027"]).code, Some(1));
-    let strict = world.risks(&["--may-drain=n0", "--no-downtime"]);
-    assert!(
-        strict.code == Some(1) && strict.out.contains("accept its downtime"),
-        "{}",
-        strict.describe()
-    );
     world.policy(&json!({"limits": {"database": {}}, "drains": {"whenStuck": "Deny"}}));
-    world.assert_answer("n0", 1, "PrimaryAtRisk");
+    world.assert_answer("n0", 1, "QuorumLost");
     let output = world.risks(&["--may-drain=n0", "--wait=1s"]);
     assert!(
         output.code == Some(2) && output.err.contains("needs a live cluster"),
@@ -302,8 +314,8 @@ fn gate_announces_a_single_member_unless_a_policy_holds_it() {
 
 #[test]
 fn last_confirming_standby_is_an_outage_only_if_writes_wait_for_it_without_end() {
-    for (durability, answer) in
-        [("required", "A database goes down"), ("preferred", "every database keeps serving")]
+    for (durability, code, answer) in
+        [("required", 1, "takes the quorum"), ("preferred", 0, "every database keeps serving")]
     {
         let mut world = World::with_postgres(&[0, 1]);
         let synchronous = json!({"method": "any", "number": 1, "dataDurability": durability});
@@ -313,7 +325,7 @@ fn last_confirming_standby_is_an_outage_only_if_writes_wait_for_it_without_end()
             "pg",
             &json!({"spec": {"postgresql": {"synchronous": synchronous}}, "status": status}),
         );
-        world.assert_answer("n1", 0, answer);
+        world.assert_answer("n1", code, answer);
     }
 }
 

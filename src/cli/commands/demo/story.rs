@@ -12,7 +12,7 @@ use super::parse_response;
 use super::shop::{DATABASE, PRIMARY, REPLICA_LABEL, deletion_review, kill_review};
 use crate::base::shell::shell_quote;
 use crate::cli::terminal::style::Paint;
-use crate::guard::deletion::confirmation::CONFIRM;
+use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT};
 use crate::guard::judge::Decision;
 
 const OPENING: &str = "\
@@ -62,7 +62,9 @@ pub(super) async fn tell(out: &mut dyn Write, client: &Client, url: &str) -> any
     let advised = denial.split_once(&format!("{CONFIRM}=")).map(|(_, rest)| rest);
     let names = advised.and_then(|rest| rest.split(['\'', ' ', '\n']).next());
     let names = names.context("the denial does not say how to confirm the deletion")?;
-    deletion["request"]["oldObject"]["metadata"]["annotations"] = json!({CONFIRM: names});
+    // In a cluster, the mutating webhook adds the time when the annotation is set.
+    deletion["request"]["oldObject"]["metadata"]["annotations"] =
+        json!({CONFIRM: names, CONFIRMED_AT: super::now()});
     writeln!(out, "\n   Its owner confirms the deletion, and deletes it on purpose.\n")?;
     send(out, client, url, &deletion, Decision::Allow).await?;
 

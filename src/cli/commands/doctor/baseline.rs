@@ -133,8 +133,8 @@ mod tests {
         assert_eq!(
             finding.details,
             [
-                "harmful updates are not denied: StatefulSet db/pg",
-                "volumes are not kept: StatefulSet db/pg"
+                "harmful updates are not denied: Cluster db/pg",
+                "volumes are not kept: Cluster db/pg"
             ]
         );
     }
@@ -145,7 +145,7 @@ mod tests {
 
         let [finding] = findings(&spec).try_into().unwrap();
         assert_eq!(finding.status, Status::Warning);
-        assert_eq!(finding.details, ["harmful updates are not denied: StatefulSet db/pg"]);
+        assert_eq!(finding.details, ["harmful updates are not denied: Cluster db/pg"]);
     }
 
     #[test]

@@ -333,6 +333,14 @@ mod tests {
         pods.chain([set]).collect()
     }
 
+    /// Returns a cluster in which policies with this spec replace both built-in ones.
+    fn replacing_built_in(mut objects: Vec<Value>, spec: &Value) -> Observation {
+        let mut system = policy(spec);
+        system["metadata"]["name"] = json!("baseline-system");
+        objects.extend([policy(spec), system]);
+        Observation::with(objects)
+    }
+
     #[test]
     fn database_that_is_stopped_is_not_ok() {
         let hibernated = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "spec": {"instances": 3},
@@ -349,7 +357,7 @@ mod tests {
     #[test]
     fn team_isolation_is_reported() {
         for (isolate, status) in [(true, Status::Ok), (false, Status::Note)] {
-            let observed = Observation::with([policy(&json!({"teams": {"isolate": isolate}}))]);
+            let observed = replacing_built_in(Vec::new(), &json!({"teams": {"isolate": isolate}}));
             observed.assert_finds(Check::Teams, status, "isolate");
         }
     }
@@ -360,17 +368,16 @@ mod tests {
         plain.assert_finds(Check::Policies, Status::Ok, "baseline (built in, Deny) protects");
         let invalid = Observation::with([policy(&json!({"unknown": 1}))]);
         invalid.assert_finds(Check::Policies, Status::Problem, "is invalid");
-        let lenient = Observation::with([policy(&json!({"enforcement": "Audit"}))]);
+        let lenient = replacing_built_in(Vec::new(), &json!({"enforcement": "Audit"}));
         lenient.assert_finds(Check::Policies, Status::Warning, "no policy denies");
     }
 
     #[test]
     fn database_is_shown_with_its_primary_and_policies() {
-        let with =
-            |roles, spec| Observation::with(postgres(roles).into_iter().chain([policy(&spec)]));
+        let with = |roles, spec| replacing_built_in(postgres(roles), &spec);
         let unlimited = with(["replica", "primary"], json!({}));
         unlimited.assert_finds(Check::Databases, Status::Warning, "no database limit covers it");
-        let without_database = Observation::with([policy(&json!({}))]);
+        let without_database = replacing_built_in(Vec::new(), &json!({}));
         without_database.assert_finds(Check::Databases, Status::Warning, "that is added later");
         let protected = with(["replica", "primary"], json!({"limits": {"database": {}}}));
         protected.assert_finds(

@@ -260,8 +260,8 @@ pub(super) mod tests {
         let metadata =
             json!({"name": "pg-1", "namespace": "db", "labels": labels, "ownerReferences": owners});
         [
-            json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "data"},
-                "spec": {"deletions": {"require": "Backup"}}}),
+            json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"},
+                "spec": {"deletions": {"require": "Backup", "evenIfDataStays": false, "keepVolumes": false}}}),
             json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster",
                 "metadata": {"name": "pg", "namespace": "db", "uid": "u"}, "spec": {"instances": 1}}),
             json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"},

@@ -106,7 +106,7 @@ mod tests {
     use crate::server::manifests::entries::ENTRIES;
 
     impl Observation {
-        /// Returns a healthy default installation in a cluster with these objects.
+        /// Returns a healthy installation of the guard on chaos in a cluster with these objects.
         pub(in crate::cli::commands::doctor) fn with(
             objects: impl IntoIterator<Item = Value>,
         ) -> Self {
@@ -203,9 +203,13 @@ mod tests {
     }
 
     #[test]
-    fn default_installation_with_a_policy_has_only_notes() {
-        let starter = policy(&json!({"limits": {"database": {}}}));
-        let findings = diagnose(&Observation::with([starter]));
+    fn default_installation_without_a_policy_has_only_notes() {
+        let mut observed = Observation::with([]);
+        super::super::data_guard::tests::register(&mut observed);
+        observed.deletion_webhooks = observed.webhooks.clone();
+        observed.eviction_dry_run = DryRun::Denied;
+
+        let findings = diagnose(&observed);
         let is_harmless = |it: &Finding| [Status::Ok, Status::Note].contains(&it.status);
         assert!(findings.iter().all(is_harmless), "{findings:#?}");
     }

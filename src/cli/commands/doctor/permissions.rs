@@ -276,7 +276,11 @@ mod tests {
     #[test]
     fn missing_stop_role_is_a_problem_only_if_a_policy_aborts() {
         for (action, status) in [("Report", Status::Warning), ("Abort", Status::Problem)] {
-            let mut observed = Observation::with([policy(&json!({"onBreach": action}))]);
+            let baseline = policy(&json!({"onBreach": action}));
+            let mut system = baseline.clone();
+            system["metadata"]["name"] = json!("baseline-system");
+
+            let mut observed = Observation::with([baseline, system]);
             set(&mut observed, Purpose::Stops, false);
             observed.assert_finds(Check::Stops, status, "cannot patch jobs (batch)");
         }

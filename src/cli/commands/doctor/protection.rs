@@ -268,7 +268,8 @@ mod tests {
 
     /// Returns an installation with every guard, one database, and a full policy with these changes.
     fn guarded(reclaim_policy: &str, changes: &Value) -> Observation {
-        let mut spec = json!({"limits": {"database": {}}, "deletions": {"require": "Backup"}});
+        let mut spec = json!({"limits": {"database": {}}, "updates": {},
+            "deletions": {"require": "Backup", "evenIfDataStays": false}});
         let fields = spec.as_object_mut().unwrap();
         fields.extend(changes.as_object().unwrap().clone());
         fields.retain(|_, value| !value.is_null());
@@ -283,7 +284,14 @@ mod tests {
 
     #[track_caller]
     fn assert_states(observed: &Observation, states: [State; 3], text: &str) {
-        let protection = Protection::of(observed, &diagnose(observed));
+        // The policies of these tests lack guards on purpose, and nothing keeps their volumes.
+        let mut findings = diagnose(observed);
+        findings.retain(|finding| {
+            finding.fix.as_deref() != Some(baseline::RESTORE)
+                && !finding.message.contains("is not retained")
+        });
+
+        let protection = Protection::of(observed, &findings);
         assert_eq!(protection.guards.each_ref().map(|guard| guard.state), states, "{protection}");
         assert!(protection.to_string().contains(text), "{protection}");
     }
@@ -302,11 +310,7 @@ mod tests {
             ),
             (json!({"limits": null}), [NoPolicy, NoPolicy, Enforced], "guard the other"),
             (json!({"protects": {"namespaces": ["other"]}}), [NoPolicy; 3], "guard the other"),
-            (
-                json!({"deletions": null, "matchConditions": conditions}),
-                [NoPolicy; 3],
-                "not guarded",
-            ),
+            (json!({"matchConditions": conditions}), [NoPolicy, Enforced, Enforced], "not guarded"),
         ] {
             assert_states(&guarded("Delete", &changes), states, text);
         }
@@ -340,8 +344,11 @@ mod tests {
         for changes in [json!({"deletions": null}), json!({"enforcement": "Audit"})] {
             let observed = with_history(&changes);
             observed.assert_finds(Check::Guards, Status::Problem, "db/pg");
-            let protection = Protection::of(&observed, &diagnose(&observed));
-            assert!(protection.next_step.contains("BlastRadiusPolicy data"), "{protection}");
+            observed.assert_finds(
+                Check::Guards,
+                Status::Problem,
+                "apply BlastRadiusPolicy data again",
+            );
         }
         assert!(
             diagnose(&with_history(&json!({})))
@@ -365,6 +372,7 @@ mod tests {
         assert_states(&observed, [Enforced, Off, Enforced], "webhooks.guardPods=true");
         observed.data_dry_run = DryRun::Admitted;
         observed.policy_dry_run = DryRun::NotSent("forbidden".to_owned());
-        assert_states(&observed, [NotVerified, Off, NotWorking], "databases can be deleted");
+        assert_states(&observed, [NotVerified, Off, NotWorking], "its webhooks do not work");
+        observed.assert_finds(Check::Data, Status::Problem, "databases can be deleted");
     }
 }

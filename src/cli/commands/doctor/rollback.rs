@@ -451,7 +451,8 @@ mod tests {
                     changed_keywords(name, value, &new[keyword], found);
                 }
                 "pattern" => drop(Regex::new(value.as_str().unwrap()).unwrap()),
-                "enum" | "required" => {}
+                // The release's CRD supplies its own defaults again.
+                "enum" | "required" | "default" => {}
                 "type" if value == "object" => {}
                 _ if *value != new[keyword] => found.extend([format!("{name} {keyword}")]),
                 _ => {}

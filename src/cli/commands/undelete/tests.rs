@@ -16,7 +16,10 @@ use crate::base::request::Request;
 use crate::base::selector::{LabelSelector, Operator};
 use crate::base::yaml;
 use crate::cluster::k8s::review;
-use crate::guard::deletion::{self, confirmation::CONFIRM};
+use crate::guard::deletion::{
+    self,
+    confirmation::{CONFIRM, CONFIRMED_AT},
+};
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::WayBack;
 use crate::model::inventory::{
@@ -135,7 +138,7 @@ fn samples(rng: &mut Rng) -> Vec<Sample> {
 /// Returns the Namespace, the resource, and then the pods with their claims and volumes, of which most are kept.
 fn world(sample: &Sample, rng: &mut Rng) -> Vec<Object> {
     let name = &sample.resource["metadata"]["name"];
-    let confirmed = json!({CONFIRM: name});
+    let confirmed = json!({CONFIRM: name, CONFIRMED_AT: NOW});
     let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
     let mut resource = merged(
         sample.resource.clone(),

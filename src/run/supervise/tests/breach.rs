@@ -220,7 +220,7 @@ fn blackout_is_a_breach_once_it_has_started_if_it_halts_running_chaos() {
 #[test]
 fn policy_chooses_the_action_and_only_a_denying_policy_is_breached() {
     for (spec, expected) in [
-        (json!({}), Some(BreachAction::Report)),
+        (json!({}), Some(BreachAction::Abort)),
         (json!({"onBreach": "Report"}), Some(BreachAction::Report)),
         (json!({"onBreach": "Abort"}), Some(BreachAction::Abort)),
         (json!({"onBreach": "Abort", "enforcement": "Warn"}), None),

@@ -52,7 +52,7 @@ fn exemption_admits_an_object_of_an_unsupported_tool() {
     let exemption = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption",
         "metadata": {"name": "datadog"},
         "spec": {"reason": "drill", "approvedBy": "dba",
-            "policies": ["default", "default-databases", "default-system"],
+            "policies": ["baseline", "baseline-system"],
             "permits": ["Unresolvable", "EffectDenied", "DurationMissing"], "objects": {"kinds": ["Disruption"]},
             "from": examples::now().to_string(), "until": until.to_string()}});
     let mut shop = Shop::new();

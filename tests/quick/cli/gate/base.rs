@@ -14,9 +14,9 @@ use crate::support::world::World;
 const POLICY_FILE: &str = "apps/policy.yaml";
 const NAMESPACE_FILE: &str = "apps/namespace.yaml";
 
-/// Runs the strict gate of the releases without an edition.
-fn strict(repository: &Repository) -> CommandOutput {
-    repository.check(&["--strict", "--no-project"])
+/// Runs the gate without a project file.
+fn plain(repository: &Repository) -> CommandOutput {
+    repository.check(&["--no-project"])
 }
 
 fn review(repository: &Repository, flags: &[&str]) -> CommandOutput {
@@ -69,10 +69,10 @@ fn edit_of_a_policy_is_a_weakening_unless_it_is_known_to_allow_no_more() {
         repository.write(POLICY_FILE, &policy(&after));
         let reviewed = review(&repository, &["--fail-on=allowed"]);
         if change.is_empty() {
-            assert_lacks(&strict(&repository), "PolicyWeakened");
+            assert_lacks(&plain(&repository), "PolicyWeakened");
             assert_output(&reviewed, 0, &[]);
         } else {
-            assert_output(&strict(&repository), 1, &["PolicyWeakened", change]);
+            assert_output(&plain(&repository), 1, &["PolicyWeakened", change]);
             assert_output(&reviewed, 1, &["newly allowed\n"]);
         }
     }
@@ -100,7 +100,7 @@ fn policy_may_be_renamed_or_split_but_not_into_one_that_an_exemption_names() {
 }
 
 #[test]
-fn review_only_warns_of_a_weakening_without_an_edition() {
+fn review_fails_on_a_weakening_until_it_has_a_reason() {
     let repository = repository();
     repository
         .write(KILL_FILE, &kill_replica())
@@ -108,11 +108,7 @@ fn review_only_warns_of_a_weakening_without_an_edition() {
         .commit();
     let laxer = policy(&json!({"limits": {"maxPods": 2}}));
     repository.write(POLICY_FILE, &laxer);
-    assert_output(
-        &review(&repository, &["--no-project"]),
-        0,
-        &["maxPods from 1 to 2", "--edition 2027"],
-    );
+    assert_output(&review(&repository, &["--no-project"]), 1, &["maxPods from 1 to 2"]);
     repository.write(POLICY_FILE, &with_reason(laxer, "we grew"));
     assert_output(&review(&repository, &[]), 0, &["we grew"]);
 }
@@ -147,12 +143,12 @@ fn change_cannot_allow_its_chaos_by_a_label() {
     repository.write(NAMESPACE_FILE, &namespace(&json!({"tier": "test"})));
     let finding = "policy keep no longer protects Cluster shop/orders";
     assert_output(&gate(&repository), 1, &["Namespace shop is denied", finding]);
-    assert_output(&strict(&repository), 0, &[finding]);
+    assert_output(&plain(&repository), 1, &[finding]);
     repository
         .write(NAMESPACE_FILE, &with_reason(namespace(&json!({"tier": "test"})), "it is retired"));
     assert_passes(&gate(&repository));
     repository.write(KILL_FILE, &kill_replica());
-    for output in [gate(&repository), strict(&repository)] {
+    for output in [gate(&repository), plain(&repository)] {
         assert_output(&output, 1, &["PodChaos shop/kill is denied", "as HEAD has the cluster"]);
     }
 }
@@ -170,7 +166,7 @@ fn database_that_is_no_longer_recognized_is_a_weakening() {
     assert_output(&gate(&repository), 1, &["no longer recognized as a database"]);
     let selector = json!({"labelSelectors": {"cnpg.io/cluster": null, "app": "pg"}});
     repository.write(KILL_FILE, &kill(&json!({"mode": "one", "selector": selector})));
-    assert_output(&strict(&repository), 1, &["PodChaos shop/kill is denied", "PrimaryAtRisk"]);
+    assert_output(&plain(&repository), 1, &["PodChaos shop/kill is denied", "PrimaryAtRisk"]);
 }
 
 #[test]
@@ -199,7 +195,7 @@ fn change_cannot_allow_its_chaos_by_the_snapshot() {
     repository.write(KILL_FILE, &kill_replica());
     assert_output(&gate(&repository), 1, &["PodChaos shop/kill is denied", "ProtectedTarget"]);
     assert_output(
-        &repository.check(&["--strict", "--no-project", "--world=cluster.json"]),
+        &repository.check(&["--no-project", "--world=cluster.json"]),
         1,
         &["ProtectedTarget"],
     );
@@ -218,7 +214,6 @@ fn edit_of_the_project_file_is_a_weakening_unless_it_is_known_to_allow_no_more()
     let repository = repository();
     repository.write("docs/notes.json", &json!({"about": "the shop"})).commit();
     for (settings, change) in [
-        (json!({"edition": null}), "removes `edition: 2027`"),
         (json!({"exclude": [DATABASE_FILE]}), "excludes apps/orders.yaml"),
         (json!({"paths": ["clusters"]}), "no longer read ."),
         (json!({"now": NOW}), "sets `now"),
@@ -238,12 +233,12 @@ fn edit_of_the_project_file_is_a_weakening_unless_it_is_known_to_allow_no_more()
     }
     for settings in [
         json!({"exclude": ["docs", "chaos"]}),
-        json!({"requireWorld": true}),
+        json!({"edition": null, "requireWorld": true}),
         json!({"contexts": ["eu"]}),
     ] {
         assert_passes(&gate(repository.write(PROJECT, &project(&settings))));
     }
-    assert_output(&repository.remove(PROJECT).check(&[]), 1, &["removes `edition: 2027`"]);
+    assert_passes(&repository.remove(PROJECT).check(&[]));
 }
 
 #[test]
@@ -265,21 +260,21 @@ fn denied_chaos_is_old_only_while_it_does_the_same() {
     let repository = repository();
     repository.write(KILL_FILE, &kill(&json!({}))).commit();
     let longer = kill(&json!({"action": "pod-failure", "duration": "9m"}));
-    assert_output(&strict(repository.write(KILL_FILE, &longer)), 1, &["shop/kill is denied"]);
+    assert_output(&plain(repository.write(KILL_FILE, &longer)), 1, &["shop/kill is denied"]);
     repository
         .remove(KILL_FILE)
         .0
         .add("apps/moved.yaml", &format!("# known\n{}", kill(&json!({}))));
-    assert_output(&strict(&repository), 0, &["already in HEAD"]);
+    assert_output(&plain(&repository), 0, &["already in HEAD"]);
 }
 
 #[test]
 fn denied_chaos_is_new_when_it_is_first_deployed() {
     let repository = repository();
     repository.write("chaos/kill.yaml", &kill(&json!({}))).commit();
-    assert_passes(&strict(&repository));
+    assert_passes(&plain(&repository));
     assert_output(
-        &strict(repository.write("sync/chaos.yaml", &flux("chaos", &json!({})))),
+        &plain(repository.write("sync/chaos.yaml", &flux("chaos", &json!({})))),
         1,
         &["shop/kill is denied"],
     );

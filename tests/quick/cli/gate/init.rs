@@ -66,12 +66,17 @@ fn init_extends_a_project_file_and_drafts_nothing_beside_other_policies() {
     repository.write("apps/policy.yaml", &policy(&json!({})));
     repository.0.add(PROJECT, "# ours\npaths: [apps]");
     assert_output(&repository.0.run(&["init"]), 0, &["apps/policy.yaml"]);
-    assert_eq!(text(&repository, PROJECT), "# ours\npaths: [apps]\nedition: 2027\n");
+    assert_eq!(text(&repository, PROJECT), "# ours\npaths: [apps]");
     assert!(!repository.0.path().join(DRAFT).exists());
 
-    repository.0.add(PROJECT, "{paths: [apps]}");
-    assert_output(&repository.0.run(&["init"]), 2, &["add `edition: 2027`"]);
+    repository.remove("apps/policy.yaml").0.add(PROJECT, "{paths: [apps]}");
+    assert_output(&repository.0.run(&["init"]), 2, &["add `policies: [firebreak/policies.yaml]`"]);
     assert_eq!(text(&repository, PROJECT), "{paths: [apps]}");
+
+    repository.0.add(PROJECT, "# ours\npaths: [apps]");
+    assert_output(&repository.0.run(&["init"]), 0, &[DRAFT]);
+    let extended = format!("# ours\npaths: [apps]\npolicies: [{DRAFT}]\n");
+    assert_eq!(text(&repository, PROJECT), extended);
 }
 
 #[test]
@@ -90,7 +95,7 @@ fn new_risk_fails_the_same_command_until_it_is_accepted() {
         "{report}"
     );
     assert_output(&check(&repository, &["--base=HEAD", "-o=sarif"]), 1, &["\"NoBackup\""]);
-    assert_output(&check(&repository, &[".", "--base=HEAD", "--strict", "--no-project"]), 0, &[]);
+    assert_output(&check(&repository, &[".", "--base=HEAD", "--no-project"]), 1, &["NoBackup"]);
 
     let accepted =
         json!({"firebreak.dev/accept-risk.NoBackup": "2026-12-01 it is rebuilt each night"});
@@ -100,8 +105,9 @@ fn new_risk_fails_the_same_command_until_it_is_accepted() {
 }
 
 #[test]
-fn risks_fails_on_a_high_finding_under_the_edition() {
+fn risks_fails_on_a_high_finding_unless_told_not_to() {
     let repository = repository();
     assert_output(&repository.0.run(&["risks", "."]), 1, &["NoBackup"]);
-    assert_output(&repository.0.run(&["risks", ".", "--no-project"]), 0, &["NoBackup"]);
+    assert_output(&repository.0.run(&["risks", ".", "--no-project"]), 1, &["NoBackup"]);
+    assert_output(&repository.0.run(&["risks", ".", "--fail-on=never"]), 0, &["NoBackup"]);
 }

@@ -84,7 +84,7 @@ fn removal_that_waits_for_a_prune_needs_its_confirmation() {
         1,
         &["once a user prunes", "DeletionUnconfirmed"],
     );
-    assert_output(&repository.check(&["--strict", "--no-project"]), 0, &["once a user prunes"]);
+    assert_output(&repository.check(&["--no-project"]), 1, &["once a user prunes"]);
 }
 
 #[test]
@@ -96,11 +96,7 @@ fn database_that_every_sync_recreates_fails() {
     ] {
         repository.write(DATABASE_FILE, &annotated(database("orders"), &annotations));
         assert_output(&gate(&repository), 1, &["DatabaseReplaceable", "in every sync"]);
-        assert_output(
-            &repository.check(&["--strict", "--no-project"]),
-            0,
-            &["DatabaseReplaceable"],
-        );
+        assert_output(&repository.check(&["--no-project"]), 1, &["DatabaseReplaceable"]);
     }
 }
 

@@ -225,7 +225,7 @@ fn gate_reports_every_edit_that_admits_a_denied_request() {
             if admitted.is_none() && !is_stricter {
                 continue;
             }
-            let output = write(&new).check(&["--strict"]);
+            let output = write(&new).check(&[]);
             let is_reported = output.code == Some(1) && output.out.contains("PolicyWeakened");
             if let Some(position) = admitted {
                 weaker += 1;

@@ -3,10 +3,9 @@
 use serde_json::{Value, json};
 
 use super::{
-    KILL_FILE, PROJECT, Repository, assert_lacks, assert_output, assert_passes, check, gate, kill,
-    kill_replica, named, project, repository, snapshot, with_reason,
+    KILL_FILE, PROJECT, Repository, assert_output, assert_passes, check, gate, kill, kill_replica,
+    named, project, repository, snapshot, with_reason,
 };
-use crate::support::objects::merged;
 use crate::support::world::World;
 
 const POLICY_FILE: &str = "apps/policy.yaml";
@@ -38,7 +37,7 @@ fn new_policy_never_allows_more() {
         allowing_failover("Deny"),
     ] {
         repository.write(POLICY_FILE, &policy);
-        for flags in [&[][..], &["--policy", POLICY_FILE], &["--add-policy", POLICY_FILE]] {
+        for flags in [&[][..], &["--policy", POLICY_FILE]] {
             assert_output(&check(&repository, flags), 1, &["PrimaryAtRisk"]);
         }
     }
@@ -78,7 +77,7 @@ fn named_policies_add_to_those_of_the_cluster() {
         &["policy freeze", "freeze (from the cluster); own (named)"],
     );
     repository.write(PROJECT, &settings);
-    assert_output(&check(&repository, &["--strict"]), 0, &["set aside: freeze", "--edition 2027"]);
+    assert_output(&check(&repository, &[]), 1, &["policy freeze"]);
 }
 
 #[test]
@@ -90,7 +89,7 @@ fn shown_policies_have_their_source_their_defaults_and_their_fate() {
         &check(&repository, &["--show-policies"]),
         0,
         &[
-            "# set aside: BlastRadiusPolicy freeze (from the cluster): without an edition",
+            "# applies: BlastRadiusPolicy freeze (from the cluster, cluster.json:1)",
             "# applies: BlastRadiusPolicy own (named, own.yaml:1)",
         ],
     );
@@ -109,7 +108,8 @@ fn shown_policies_have_their_source_their_defaults_and_their_fate() {
     ]);
     assert_eq!(json!(sources), expected);
     assert_eq!(policies[1]["spec"]["limits"]["database"]["state"], "Healthy");
-    assert_eq!(policies[3]["spec"]["drains"]["judgeAs"], "Chaos");
+    assert_eq!(policies[3]["spec"]["onBreach"], "Abort");
+    assert_eq!(policies[3]["spec"]["drains"], Value::Null);
 
     // What is printed can be applied, and means the same without the edition, as a rollback needs.
     let printed = check(&repository, &["--show-policies"]).out.replace("  edition: 2027\n", "");
@@ -125,12 +125,11 @@ fn shown_policies_have_their_source_their_defaults_and_their_fate() {
 }
 
 #[test]
-fn first_policy_without_an_edition_is_told_that_it_ends_the_defaults() {
+fn first_policy_is_no_weakening() {
     let repository = repository();
     repository.remove(PROJECT).commit();
     repository.write(POLICY_FILE, &named("trial", &json!({"enforcement": "Audit"})));
-    assert_output(&repository.check(&["--strict"]), 0, &["ends with the first policy of your own"]);
-    assert_lacks(&repository.check(&["--edition=2027"]), "PolicyWeakened");
+    assert_passes(&repository.check(&[]));
 }
 
 #[test]
@@ -160,15 +159,4 @@ fn draft_is_not_relaxed_in_silence_while_it_is_in_audit_mode() {
             repository.write(POLICY_FILE, &with_reason(relaxed, "we test failovers")),
         ));
     }
-}
-
-#[test]
-fn shown_policy_says_what_postgresql_selects_without_the_edition() {
-    let repository = repository();
-    let spec = json!({"protects": {"databases": ["postgresql"]}, "limits": {"maxPods": 1}});
-    let shown = |spec: &Value| {
-        check(repository.write(POLICY_FILE, &named("own", spec)), &["--show-policies"])
-    };
-    assert_output(&shown(&spec), 0, &["postgresql in protects.databases selects only that kind"]);
-    assert!(!shown(&merged(spec, &json!({"edition": 2027}))).out.contains("only that kind"));
 }

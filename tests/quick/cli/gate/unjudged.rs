@@ -1,4 +1,4 @@
-//! Under the edition, nothing passes because it could not be judged. Without it, nothing calls that allowed.
+//! Nothing passes because it could not be judged.
 
 use serde_json::json;
 
@@ -12,7 +12,7 @@ use crate::support::world::World;
 const BROKEN: &str = "apiVersion: v1\nkind: ConfigMap\nmetadata: [";
 
 #[test]
-fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
+fn chaos_that_could_not_be_judged_fails() {
     let elsewhere = kill(
         &json!({"action": "pod-failure", "duration": "1m", "mode": "one", "selector": {"namespaces": ["other"]}}),
     );
@@ -29,13 +29,10 @@ fn chaos_that_could_not_be_judged_fails_only_under_the_edition() {
         (&without_target, &["--world=cluster.json"], "1 cannot run"),
     ] {
         repository.write(KILL_FILE, chaos);
-        let strict = check(&repository, &[&["apps"], flags].concat());
-        assert_output(&strict, 2, &[cause]);
-        let released = check(&repository, &[&["apps", "--no-project"], flags].concat());
-        assert_output(&released, 0, &[cause, "--edition 2027"]);
-        for output in [strict, released] {
+        for project in [&[][..], &["--no-project"]] {
+            let output = check(&repository, &[&["apps"], project, flags].concat());
             assert_lacks(&output, "is allowed");
-            assert_output(&output, output.code.unwrap(), &[" 0 allowed"]);
+            assert_output(&output, 2, &[cause, " 0 allowed"]);
             assert_lacks(&output, "unreadable");
         }
     }
@@ -121,9 +118,9 @@ fn other_commands_do_not_call_chaos_without_its_pods_harmless() {
         .write("tests.yaml", &tests);
     let run = |line: &str| repository.0.run(&line.split(' ').collect::<Vec<_>>());
     for command in ["exempt --for=2h --reason=drill", "review --from=old.yaml --to=new.yaml"] {
-        for (flag, code) in [("", 2), (" --no-project", 0)] {
+        for flag in ["", " --no-project"] {
             let output = run(&format!("{command} {KILL_FILE}{flag}"));
-            assert_output(&output, code, &["could not be judged in full", "--world"]);
+            assert_output(&output, 2, &["could not be judged in full", "--world"]);
             assert_lacks(&output, "no Exemption is needed");
         }
     }
@@ -134,7 +131,7 @@ fn other_commands_do_not_call_chaos_without_its_pods_harmless() {
 #[test]
 fn risks_says_that_a_database_is_shut_down() {
     let repository = repository();
-    let risks = || repository.0.run(&["risks", "apps", "--no-project"]);
+    let risks = || repository.0.run(&["risks", "apps", "--fail-on=never"]);
     assert_lacks(&risks(), "is shut down");
     repository.write(
         DATABASE_FILE,

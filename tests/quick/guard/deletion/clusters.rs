@@ -50,7 +50,7 @@ fn application_that_moves_to_another_file_still_decides() {
     repository.remove(PROD).write("clusters/prod/apps/orders.yaml", &prod);
     assert_output(&repository.check(&[]), 0, &["0 denied"]);
     repository.remove("apps/prod/db.yaml").write("apps/prod/other.yaml", &database("other"));
-    assert_output(&repository.check(&[]), 0, &["deletes it once a user prunes"]);
+    assert_output(&repository.check(&[]), 1, &["deletes it once a user prunes"]);
 }
 
 /// Returns the exit code for a kill beside the database in `directories[0]`, which can also hit a protected one in

@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use super::world::{CNPG, CONFIRM, NOW, in_shop, policy};
+use super::world::{CNPG, CONFIRM, NOW, in_shop};
 use crate::support::command::{CommandOutput, TempDir};
-use crate::support::objects::{annotated, merged};
+use crate::support::objects::{annotated, blast_radius_policy, merged};
 use crate::support::shop::assert_output;
 use crate::support::world::World;
 
@@ -34,7 +34,11 @@ pub(crate) struct Repository(pub(crate) TempDir);
 
 impl Repository {
     pub(crate) fn with(files: &[(&str, &Value)]) -> Self {
-        let guard = policy(&json!({"deletions": {"require": "Backup"}}));
+        // It replaces the built-in policy, which demands a confirmation whatever the data and the backups are.
+        let spec =
+            json!({"edition": 2027, "deletions": {"require": "Backup", "evenIfDataStays": false}});
+        let reason = json!({"firebreak.dev/relaxed-because": "backups are enough"});
+        let guard = annotated(blast_radius_policy("baseline", &spec), &reason);
         let settings = in_shop("v1", "ConfigMap", "settings", &json!({}));
         let repository = Self(TempDir::with(&[]));
         for (name, content) in
@@ -155,7 +159,7 @@ fn verdict_follows_what_the_deployer_prunes() {
             1,
             "Application shop/apps deletes it",
         ),
-        (argo(&json!({"automated": {}})), DATABASE_FILE, 0, "once a user prunes"),
+        (argo(&json!({"automated": {}})), DATABASE_FILE, 1, "once a user prunes"),
         (argo(&json!({"automated": {"prune": true}})), SYNC_FILE, 0, "leaves it in the cluster"),
         (merged(argo(&json!({})), &finalizer), SYNC_FILE, 1, "deleted with Application"),
     ];
@@ -218,11 +222,7 @@ fn namespace_and_destructive_update_are_found() {
         0,
         &["0 denied"],
     );
-    assert_output(
-        &repository().remove("apps/db.yaml").check(&[]),
-        0,
-        &["keeps the data of StatefulSet shop/db"],
-    );
+    assert_output(&repository().remove("apps/db.yaml").check(&[]), 1, &["DatabaseRemoved"]);
 }
 
 #[test]
@@ -231,7 +231,8 @@ fn force_and_replace_are_warnings_in_every_format() {
         (flux("apps", &json!({"force": true})), "spec.force"),
         (argo(&json!({"syncOptions": ["Replace=true"]})), "Replace=true"),
     ] {
-        let repository = Repository::deployed_by(&deployer);
+        let repository = Repository::with(&[(DATABASE_FILE, &database("orders"))]);
+        repository.write(SYNC_FILE, &deployer);
         for format in ["text", "json", "github", "gitlab", "sarif", "junit", "markdown"] {
             assert_output(&repository.check(&["-o", format]), 0, &["DatabaseReplaceable", setting]);
         }
@@ -239,11 +240,13 @@ fn force_and_replace_are_warnings_in_every_format() {
 }
 
 #[test]
-fn without_a_policy_a_removal_only_warns() {
+fn without_a_policy_a_removal_needs_a_confirmation() {
     let repository = Repository::deployed_by(&flux("apps", &json!({})));
-    repository.remove("policy.yaml").remove(DATABASE_FILE);
-    assert_output(&repository.check(&[]), 0, &["DeletionWithoutBackup", "only a warning"]);
-    assert_output(&repository.check(&["-o", "github"]), 0, &["::warning file=apps/orders.yaml"]);
+    repository.remove("policy.yaml").commit();
+
+    repository.remove(DATABASE_FILE);
+    assert_output(&repository.check(&[]), 1, &["DeletionUnconfirmed", "policy baseline"]);
+    assert_output(&repository.check(&["-o", "github"]), 1, &["::error file=apps/orders.yaml"]);
 }
 
 #[test]

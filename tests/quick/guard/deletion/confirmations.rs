@@ -17,7 +17,7 @@ fn delete_namespace(confirmed_at: &str, rule: &Value) -> Verdict {
 
 #[test]
 fn confirmation_does_not_cover_a_later_database_of_its_name() {
-    let rule = json!({"require": "Confirmation"});
+    let rule = json!({"require": "Confirmation", "maxConfirmationAge": "52w"});
     assert_ne!(delete_namespace("2026-06-02T00:00:00Z", &rule).decision, Decision::Deny);
     assert_denied(&delete_namespace("2026-05-31T00:00:00Z", &rule), "orders");
 }
@@ -49,7 +49,7 @@ fn confirmation_left_in_git_does_not_cover_the_successor() {
         "orders",
         &json!({"metadata": {"annotations": annotations}}),
     );
-    assert_ne!(first.delete("Cluster", "orders").decision, Decision::Deny);
+    assert_denied(&first.delete("Cluster", "orders"), "the confirmation has no time");
     let notice = json!({"metadata": {"annotations": {"firebreak.dev/deletion": "{}"}}, "spec": {"database": {"name": "orders", "uid": "earlier"}}});
     let successor = first.and(super::world::in_shop(
         "firebreak.dev/v1alpha1",

@@ -74,7 +74,7 @@ fn red_repository_fails_only_on_new_findings() {
 }
 
 #[test]
-fn chaos_with_unknown_targets_fails_a_strict_gate() {
+fn chaos_with_unknown_targets_fails() {
     let repository = repository(&database("orders"));
     repository.write(
         "apps/kill.yaml",
@@ -83,8 +83,7 @@ fn chaos_with_unknown_targets_fails_a_strict_gate() {
             &json!({"spec": {"selector": {"namespaces": ["elsewhere"]}}}),
         ),
     );
-    assert_output(&repository.check(&[]), 0, &["not evaluated"]);
-    assert_ne!(check(&repository).code, Some(0));
+    assert_output(&check(&repository), 2, &["not evaluated"]);
 }
 
 #[test]
@@ -92,7 +91,6 @@ fn removed_database_fails_without_any_policy() {
     for declared in [database("orders"), release(&json!({}))] {
         let repository = repository(&declared);
         assert_fails_for(&check(repository.remove(DATABASE_FILE)), "shop/orders");
-        assert_eq!(repository.check(&[]).code, Some(0));
     }
 }
 
@@ -166,21 +164,15 @@ fn change_cannot_allow_its_own_chaos() {
     repository
         .write("apps/policy.yaml", &policy(&json!({"limits": {"maxPods": 5}})))
         .write("apps/kill.yaml", &kill("kill", "orders"));
-    assert_fails_for(&check(&repository), "PolicyWeakened");
+    assert_fails_for(&check(&repository), "PrimaryAtRisk");
 }
 
 #[test]
 fn added_policy_leaves_the_others_in_place() {
     let repository = repository(&database("orders"));
-    repository.0.add("apps/default.yaml", include_str!("../../../../policies/baseline.yaml"));
     repository
         .write("extra.yaml", &policy(&json!({"limits": {"maxPods": 5}})))
         .write("apps/kill.yaml", &kill("kill", "orders"));
-    assert_output(
-        &repository.0.run(&["check", "apps", "--policy=extra.yaml"]),
-        0,
-        &["kill is allowed"],
-    );
     assert_output(
         &repository.0.run(&["check", "apps", "--policy=extra.yaml"]),
         1,
@@ -364,7 +356,7 @@ fn world_that_is_a_repository_keeps_its_clusters_apart() {
             "{database}"
         );
     }
-    assert_output(&repository.0.run(&["risks", "--world", world]), 0, &["shop/orders in prod\n"]);
+    assert_output(&repository.0.run(&["risks", "--world", world]), 1, &["shop/orders in prod\n"]);
 }
 
 #[test]
@@ -423,10 +415,9 @@ fn patch_that_weakens_a_policy_of_the_project_fails() {
 fn change_cannot_exclude_itself() {
     let repository = repository(&database("orders"));
     repository.write(".firebreak.yaml", &json!({"exclude": ["kill.yaml", DATABASE_FILE]}));
-    assert_output(&check(&repository), 0, &["0 denied"]);
+    assert_output(&check(&repository), 1, &["now excludes apps/orders.yaml"]);
     repository.write("apps/kill.yaml", &kill("kill", "orders")).remove(DATABASE_FILE);
     assert_output(&check(&repository), 1, &["PolicyWeakened", "apps/kill.yaml", DATABASE_FILE]);
-    assert_eq!(repository.check(&[]).code, Some(0));
     repository.commit();
     assert_output(&check(repository.remove("apps/kill.yaml")), 0, &["0 denied"]);
 }
@@ -438,7 +429,8 @@ fn change_cannot_narrow_the_paths_around_itself() {
     let unrelated = in_shop("v1", "ConfigMap", "unrelated", &json!({}));
     repository.write("other/settings.yaml", &unrelated);
     repository.write(".firebreak.yaml", &json!({"paths": ["other", DATABASE_FILE]})).commit();
-    repository.write(".firebreak.yaml", &json!({"paths": ["other"]}));
+    repository
+        .write(".firebreak.yaml", &json!({"paths": ["other"], "relaxedBecause": "it has moved"}));
     assert_output(&check(), 0, &["0 denied"]);
     repository.write("apps/kill.yaml", &kill("kill", "orders"));
     assert_fails_for(&check(), "shop/kill");
@@ -454,8 +446,11 @@ fn change_cannot_choose_laxer_policies_for_itself() {
     let project = |policies: &str| json!({"policies": [policies], "exclude": ["lax"]});
     repository.write(".firebreak.yaml", &project("apps/strict")).commit();
     assert_output(&check(&repository), 0, &["0 denied"]);
+
+    // The strict policy is among the checked files, so it still applies.
     repository.write(".firebreak.yaml", &project("lax"));
-    assert_output(&check(&repository), 1, &["PolicyWeakened", "maxPods"]);
+    let all = merged(kill("kill", "orders"), &json!({"spec": {"mode": "all"}}));
+    assert_output(&check(repository.write("apps/kill.yaml", &all)), 1, &["limit maxPods"]);
 }
 
 #[test]
@@ -466,7 +461,6 @@ fn uninstalling_firebreak_fails_unless_its_reason_was_merged_first() {
     repository.write("apps/firebreak.yaml", &installation).commit();
     repository.remove("apps/firebreak.yaml");
     assert_output(&check(&repository), 1, &["PolicyWeakened", "uninstalls firebreak"]);
-    assert_eq!(repository.check(&[]).code, Some(0));
     assert_output(&check(repository.write("apps/moved.yaml", &installation)), 0, &["0 denied"]);
     let reason = json!({"metadata": {"annotations": {"firebreak.dev/relaxed-because": "we move"}}});
     repository.write("apps/moved.yaml", &merged(installation, &reason)).commit();
@@ -651,7 +645,7 @@ fn weakened_policy_names_the_setting() {
     let audit = |keeps: bool| json!({"enforcement": "Audit", "deletions": {"require": "Backup", "keepVolumes": keeps}});
     let limited = |spec: &Value| policy(&merged(json!({"limits": {"maxPods": 1}}), spec));
     for (before, after, setting) in [
-        (json!({"onBreach": "Abort"}), json!({}), "onBreach"),
+        (json!({}), json!({"onBreach": "Report"}), "onBreach"),
         (audit(true), audit(false), "deletions.keepVolumes"),
         (json!({}), json!({"enforcement": "Warn"}), "lowers"),
         (json!({}), json!({"protects": {"databases": ["*"]}}), "narrows"),

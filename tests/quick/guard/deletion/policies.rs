@@ -5,9 +5,7 @@ use firebreak::guard::judge::Decision;
 use firebreak::guard::policy::PolicySet;
 use serde_json::{Value, json};
 
-use super::world::{
-    CONFIRM, FLUX, NOW, assert_allowed, assert_denied, by, crd, deletion, in_shop, policy,
-};
+use super::world::{FLUX, NOW, assert_allowed, assert_denied, by, crd, deletion, in_shop, policy};
 use crate::support::command::TempDir;
 use crate::support::objects::{annotated, merged, namespace};
 use crate::support::shop::assert_output;
@@ -16,7 +14,9 @@ use crate::support::world::World;
 const RECENT: &str = "2026-11-21T02:00:00Z";
 
 fn confirmed(names: &str, users: &[&str]) -> Value {
-    json!({"metadata": {"annotations": {CONFIRM: names, "firebreak.dev/deletion-confirmed-by": json!(users).to_string()}}})
+    let mut annotations = super::world::confirmation(names);
+    annotations["firebreak.dev/deletion-confirmed-by"] = json!(users).to_string().into();
+    json!({"metadata": {"annotations": annotations}})
 }
 
 #[test]
@@ -79,7 +79,7 @@ fn confirmation_must_name_the_database() {
     let of_crd = |names| {
         world.judge(&deletion(&annotated(
             crd("postgresql.cnpg.io", "Cluster"),
-            &json!({CONFIRM: names}),
+            &super::world::confirmation(names),
         )))
     };
     assert_denied(&of_crd("orders"), "shop/orders");
@@ -128,7 +128,7 @@ fn enforcement_and_selectors_work_as_for_other_limits() {
     let audited = under(json!({"enforcement": "Audit"}));
     assert!(
         audited.explain().contains("a policy in Audit mode would deny it")
-            && audited.warnings.is_empty()
+            && audited.warnings[0].contains("only watches")
     );
     assert_allowed(&under(json!({"protects": {"namespaces": ["other"]}})));
     assert!(under(json!({"deletions": null, "limits": {"protected": true}})).passed.is_some());
@@ -164,14 +164,9 @@ fn exemption_lifts_only_what_it_names() {
 #[test]
 fn mistakes_in_the_rule_name_their_field() {
     for (spec, expected) in [
-        (json!({"deletions": {}}), "require"),
         (json!({"deletions": {"require": "backup"}}), "Backup"),
         (json!({"deletions": {"require": "Backup", "maxAge": "1h"}}), "maxAge"),
         (json!({"deletions": {"require": "Backup", "maxBackupAge": "soon"}}), "maxBackupAge"),
-        (
-            json!({"deletions": {"require": "Backup"}, "matchConditions": [{"name": "a", "expression": "true"}]}),
-            "matchConditions",
-        ),
     ] {
         let errors = PolicySet::compile(&[Object::new(policy(&spec)).unwrap()]).unwrap_err();
         assert!(errors[0].to_string().contains(expected), "{}", errors[0]);

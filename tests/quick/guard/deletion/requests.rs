@@ -83,7 +83,9 @@ fn what_keeps_the_data_is_allowed() {
 
 #[test]
 fn database_that_never_got_a_volume_can_be_deleted() {
-    let pending = World::cnpg(1).with(CLAIM, "orders", &json!({"status": {"phase": "Pending"}}));
+    let pending = World::cnpg(1)
+        .with_rule(&json!({"require": "Confirmation", "evenIfDataStays": true}))
+        .with(CLAIM, "orders", &json!({"status": {"phase": "Pending"}}));
     assert_denied(&pending.delete("Cluster", "orders"), "all data");
     assert_allowed(&pending.without("Pod", "orders").delete("Cluster", "orders"));
 }
@@ -258,7 +260,7 @@ fn stale_cache_still_guards_a_resource_and_says_what_it_cannot_judge() {
     assert_denied(&judge(&view, &deletion(&cluster)), "kubectl annotate");
     assert_allowed(&judge(
         &view,
-        &deletion(&annotated(cluster, &json!({super::world::CONFIRM: "orders"}))),
+        &deletion(&annotated(cluster, &super::world::confirmation("orders"))),
     ));
     let namespace = world.get("Namespace", "shop");
     assert_denied(&judge(&view, &deletion(&namespace)), "confirm-deletion=unchecked");
@@ -294,8 +296,7 @@ fn denial_of_many_databases_stays_short_and_confirms_them_all() {
     let text = world.delete("Namespace", "shop").explain();
     assert!(text.lines().count() < 25 && text.contains("and 40 more"), "{text}");
     let names = text.split("confirm-deletion=").nth(1).unwrap().split('\'').next().unwrap();
-    let confirmed =
-        annotated(world.get("Namespace", "shop"), &json!({super::world::CONFIRM: names}));
+    let confirmed = annotated(world.get("Namespace", "shop"), &super::world::confirmation(names));
     assert_allowed(&world.judge(&deletion(&confirmed)));
 }
 

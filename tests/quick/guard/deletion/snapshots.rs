@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::commits::{DATABASE_FILE, Repository, database, flux};
 use super::world::{CONFIRM, NOW, in_shop, policy};
 use crate::support::command::CommandOutput;
-use crate::support::objects::{annotated, merged};
+use crate::support::objects::{annotated, blast_radius_policy, merged};
 use crate::support::shop::assert_output;
 use crate::support::world::World;
 
@@ -13,6 +13,12 @@ const FLAGS: [&str; 1] = ["--world=world.json"];
 
 fn requiring(requirement: &str) -> Value {
     policy(&json!({"deletions": {"require": requirement}}))
+}
+
+/// Returns a policy that replaces the built-in one.
+fn baseline(changes: &Value, reason: &str) -> Value {
+    let policy = blast_radius_policy("baseline", &merged(json!({"edition": 2027}), changes));
+    annotated(policy, &json!({"firebreak.dev/relaxed-because": reason}))
 }
 
 fn limiting(pods: usize) -> Value {
@@ -53,28 +59,27 @@ fn policies_of_the_repository_apply_and_a_copy_is_no_conflict() {
         for count in 1..=files.len() {
             let repository = repository(deployed.clone(), &files[..count]);
             let removed = check(repository.remove(DATABASE_FILE));
-            assert_output(&removed, 1, &["DeletionUnconfirmed", "of the repository apply too"]);
+            assert_output(&removed, 1, &["DeletionUnconfirmed", "keep (from the repository)"]);
         }
     }
 }
 
 #[test]
-fn conflict_fails_until_it_is_corrected() {
+fn policies_of_one_name_apply_together() {
     let strict = requiring("Confirmation");
     let weak = requiring("Backup");
     let repository = repository(None, &[("apps/strict.yaml", &strict), ("apps/weak.yaml", &weak)]);
-    let conflict = check(repository.remove(DATABASE_FILE));
-    assert_eq!(conflict.code, Some(2), "{}", conflict.describe());
-    for expected in ["apps/weak.yaml:1", "check only the paths of this cluster"] {
-        assert!(conflict.describe().contains(expected), "{}", conflict.describe());
-    }
-    assert_output(&check(repository.remove("apps/weak.yaml")), 1, &["DeletionUnconfirmed"]);
+    assert_output(
+        &check(repository.remove(DATABASE_FILE)),
+        1,
+        &["policy keep", "DeletionUnconfirmed"],
+    );
 }
 
 #[test]
 fn laxer_policy_applies_besides_the_one_of_its_name() {
     let lax = requiring("Confirmation");
-    let lax_default = merged(lax.clone(), &json!({"metadata": {"name": "default-databases"}}));
+    let lax_default = merged(lax.clone(), &json!({"metadata": {"name": "baseline"}}));
     for (deployed, own, denial) in
         [(Some(limiting(1)), &lax, "maxPods"), (None, &lax_default, "PrimaryAtRisk")]
     {
@@ -90,12 +95,12 @@ fn laxer_policy_applies_besides_the_one_of_its_name() {
 #[test]
 fn defaults_of_the_api_server_are_no_difference() {
     let written = policy(&json!({"limits": {"database": {"maxUnits": 1}}}));
-    let database = json!({"maxUnits": 1, "primary": "Never", "quorum": "Keep", "state": "Any"});
+    let database = json!({"maxUnits": 1, "primary": "Never", "quorum": "Keep"});
     let stored =
         policy(&json!({"enforcement": "Deny", "protects": {}, "limits": {"database": database}}));
     let output = check(&repository(Some(stored), &[("apps/policy.yaml", &written)]));
-    assert_output(&output, 0, &["policies: keep (from the cluster)"]);
-    assert!(!output.describe().contains("apply too"), "{}", output.describe());
+    assert_output(&output, 0, &["keep (from the cluster)"]);
+    assert!(!output.describe().contains("from the repository"), "{}", output.describe());
 }
 
 #[test]
@@ -106,16 +111,17 @@ fn invalid_policy_is_denied() {
 }
 
 #[test]
-fn strict_gate_needs_a_backup_unless_an_enforced_policy_guards_the_database() {
+fn gate_needs_a_backup_unless_an_enforced_policy_guards_the_database() {
     let world = World::cnpg(2).without("BlastRadiusPolicy", "");
     let snapshot = world.to_list();
-    for spec in [json!({"enforcement": "Audit"}), json!({"protects": {"databases": ["redis"]}})] {
-        let lax = merged(requiring("Confirmation"), &json!({"spec": spec}));
-        let repository = repository(None, &[("apps/policy.yaml", &lax)]);
+    for spec in [
+        json!({"deletions": {"enforcement": "Audit"}}),
+        json!({"protects": {"databases": ["redis"]}}),
+    ] {
+        let repository = repository(None, &[("apps/policy.yaml", &baseline(&spec, "a trial"))]);
         repository.write("world.json", &snapshot).commit();
         repository.remove(DATABASE_FILE);
         assert_output(&check(&repository), 1, &["DeletionWithoutBackup", "default-deletions"]);
-        assert_output(&repository.check(&FLAGS[..1]), 0, &["0 denied"]);
     }
 }
 
@@ -136,9 +142,9 @@ fn change_cannot_relax_the_policy_that_judges_it() {
 
 #[test]
 fn change_cannot_allow_its_own_removal() {
-    let repository = repository(None, &[("apps/policy.yaml", &requiring("Confirmation"))]);
-    let reason = json!({"firebreak.dev/relaxed-because": "backups are enough"});
-    repository.write("apps/policy.yaml", &annotated(requiring("Backup"), &reason));
+    let repository = repository(None, &[]);
+    let relaxed = baseline(&json!({"deletions": {"require": "Backup"}}), "backups are enough");
+    repository.write("apps/policy.yaml", &relaxed);
     assert_output(&check(repository.remove(DATABASE_FILE)), 1, &["DeletionUnconfirmed"]);
 
     repository.write(DATABASE_FILE, &database("orders")).commit();
@@ -146,13 +152,12 @@ fn change_cannot_allow_its_own_removal() {
 }
 
 #[test]
-fn strict_check_without_a_base_shows_the_old_findings() {
+fn check_without_a_base_shows_the_old_findings() {
     let files = [("apps/policy.yaml", &limiting(1)), ("apps/kill.yaml", &kill_all())];
     let repository = repository(Some(limiting(2)), &files);
     assert_output(&check(&repository), 0, &["leave out --base"]);
     let run = |flags: &[&str]| repository.0.run(&[&["check", ".", "--now", NOW], flags].concat());
     assert_output(&run(&FLAGS), 1, &["PodChaos shop/kill is denied"]);
-    assert_output(&run(&FLAGS[..1]), 0, &["PodChaos shop/kill is allowed"]);
 }
 
 #[test]
@@ -162,6 +167,8 @@ fn printed_exemption_passes_the_gate_once_the_cluster_has_it() {
     let command = denial.split('`').find(|code| code.starts_with("firebreak exempt")).unwrap();
     let mut arguments: Vec<&str> =
         command.split(' ').skip(1).map(|word| word.trim_matches('\'')).collect();
+    let reason = arguments.iter().position(|word| *word == "TEXT").unwrap();
+    arguments[reason] = "a drill";
     arguments.push("--approved-by=the database team");
     let exemption = repository.0.run(&arguments);
     assert_output(&exemption, 0, &["kind: Exemption"]);

@@ -26,7 +26,7 @@ fn plain(engine: &str, replicas: usize) -> World {
 
 /// Returns the warnings of the confirmed deletion of the namespace.
 fn promise(world: &World) -> String {
-    let confirmed = json!({"metadata": {"annotations": {CONFIRM: "db,orders"}}});
+    let confirmed = json!({"metadata": {"annotations": super::world::confirmation("db,orders")}});
     let verdict = world.clone().with("Namespace", "shop", &confirmed).delete("Namespace", "shop");
     assert_allowed(&verdict);
     verdict.warnings.join("\n")
@@ -164,7 +164,7 @@ fn only_an_override_for_the_data_of_its_namespace_frees_a_kept_volume() {
 
 #[test]
 fn deletion_of_the_only_claim_names_undelete_without_a_promise() {
-    let confirmed = json!({"metadata": {"annotations": {CONFIRM: "db"}}});
+    let confirmed = json!({"metadata": {"annotations": super::world::confirmation("db")}});
     let world = plain("mysql", 1).with("PersistentVolumeClaim", "data-db-0", &confirmed);
     let verdict = world.delete("PersistentVolumeClaim", "data-db-0");
     assert_allowed(&verdict);

@@ -19,6 +19,11 @@ pub(crate) fn in_shop(api_version: &str, kind: &str, name: &str, fields: &Value)
     merged(json!({"apiVersion": api_version, "kind": kind, "metadata": metadata}), fields)
 }
 
+/// Returns the annotations of a confirmation that was just given, as the mutating webhook completes them.
+pub(crate) fn confirmation(names: &str) -> Value {
+    json!({CONFIRM: names, "firebreak.dev/deletion-confirmed-at": NOW})
+}
+
 pub(crate) fn policy(spec: &Value) -> Value {
     blast_radius_policy("keep", spec)
 }
@@ -30,9 +35,10 @@ pub(crate) fn crd(group: &str, kind: &str) -> Value {
 }
 
 impl World {
-    /// Returns the namespace `shop` with these objects, and a policy that requires a backup.
+    /// Returns the namespace `shop` with these objects, and a policy that requires a backup of what is destroyed.
     pub(crate) fn shop(objects: impl IntoIterator<Item = Value>) -> Self {
-        let common = [namespace("shop"), policy(&json!({"deletions": {"require": "Backup"}}))];
+        let rule = json!({"require": "Backup", "evenIfDataStays": false});
+        let common = [namespace("shop"), policy(&json!({"deletions": rule}))];
         Self::new(common.into_iter().chain(objects))
     }
 

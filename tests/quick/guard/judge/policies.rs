@@ -14,7 +14,7 @@ use crate::support::source;
 use crate::support::source::root;
 use crate::support::world::World;
 
-const NAMES: [&str; 6] = ["baseline", "default", "rules", "staging", "strict", "tiers"];
+const NAMES: [&str; 5] = ["baseline", "rules", "staging", "strict", "tiers"];
 
 fn policies_dir() -> PathBuf {
     source::root().join("policies")
@@ -49,6 +49,8 @@ fn shipped_policies_compile_separately_and_together() {
     for name in NAMES {
         let objects = policies(name);
         assert_eq!(compiled(&objects).policies().len(), objects.len(), "{name}");
+        // The file for staging replaces the built-in policy.
+        all.retain(|other: &Object| objects.iter().all(|new| new.reference() != other.reference()));
         all.extend(objects);
     }
     compiled(&all);

@@ -7,10 +7,11 @@ use firebreak::cli::inputs::examples::now;
 use firebreak::guard::blast::reaches;
 use firebreak::guard::judge::{Decision, applied_policies, judge};
 use firebreak::guard::ledger::{build_reservation, ledgers_for_verdict};
-use firebreak::guard::policy::Violation;
+use firebreak::guard::policy::{PolicySet, Violation};
 use firebreak::model::inventory::{Inventory, Origin, find_live, may_inject};
 use serde_json::{Value, json};
 
+use crate::support::objects::blast_radius_policy;
 use crate::support::objects::object;
 use crate::support::world::{World, policy_with_limits};
 
@@ -45,6 +46,12 @@ fn job(script: &str, status: &Value) -> Object {
         "spec": {"activeDeadlineSeconds": 300,
             "template": {"spec": {"restartPolicy": "Never", "containers": [container]}}},
         "status": status}))
+}
+
+/// Returns a policy that allows one experiment at a time, and counts the deletion of a pod as one.
+fn one_at_a_time() -> PolicySet {
+    let spec = json!({"drains": {"judgeAs": "Chaos"}, "limits": {"maxConcurrent": 1}});
+    World::new([blast_radius_policy("p", &spec)]).policies()
 }
 
 #[test]
@@ -145,7 +152,7 @@ fn deletion_by_a_running_job_is_not_a_second_experiment() {
         "spec": {"restartPolicy": "Never", "containers": [{"name": "a"}]}});
     let running = job("kubectl delete pod pg-0", &json!({"active": 1}));
     let world = world(&[running, object(pod)]);
-    let policies = policy_with_limits(&json!({"maxConcurrent": 1}));
+    let policies = one_at_a_time();
     for (client_pod, expected) in [("clean-x7k2p", Decision::Allow), ("web-0", Decision::Deny)] {
         let request = deletion(client_pod);
         let verdict = judge(&world, &policies, &request, now());
@@ -206,7 +213,7 @@ fn deletion_belongs_to_bare_pod_but_not_to_same_named_chaos() {
     let chaos = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": metadata, "spec": {"action": "pod-failure", "mode": "one",
             "selector": {"labelSelectors": {"app": "postgresql"}}}});
-    let policies = policy_with_limits(&json!({"maxConcurrent": 1}));
+    let policies = one_at_a_time();
     for (client_pod, extra, expected) in [
         ("clean", None, Decision::Allow),
         ("pg-1", None, Decision::Deny),

@@ -35,13 +35,13 @@ fn judge_kill(world: &Inventory, pods: &str) -> Verdict {
     judge(world, &POLICIES, &request, "2026-11-24T12:00:00Z".parse().unwrap())
 }
 
-/// Returns `allowed`, or the reasons for which the policy for databases denies the kill.
+/// Returns `allowed`, or the reasons for which the limits for databases deny the kill.
 fn verdict(world: &Inventory, pods: &str) -> String {
     let violations = judge_kill(world, pods).violations;
     if violations.is_empty() {
         return "allowed".to_owned();
     }
-    let relevant = violations.iter().filter(|it| it.policy != "default");
+    let relevant = violations.iter().filter(|found| found.limit.starts_with("database."));
     let reasons: BTreeSet<&str> =
         relevant.map(firebreak::guard::policy::Violation::reason_name).collect();
     Vec::from_iter(reasons).join(" ")

@@ -232,7 +232,7 @@ fn replica_on_an_old_timeline_is_no_standby_and_may_be_killed() {
         set_status(&mut patroni, "pg-0", &json!({"timeline": 7}));
         set_status(&mut patroni, "pg-2", &json!({"timeline": timeline}));
         for world in [operated("Cluster", &fields), patroni] {
-            let quorum = policy(&json!({"database": {"quorum": "Keep"}}));
+            let quorum = policy(&json!({"database": {"quorum": "Keep", "state": "Any"}}));
             for (victim, expected) in [("pg-1", expected), ("pg-2", "")] {
                 let kill =
                     verdict(chaos(Harm::Kill, &[victim]), &inventory(world.clone()), &quorum);
