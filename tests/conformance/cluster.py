@@ -104,12 +104,11 @@ class Cluster:
             self.kubectl("rollout", "status", workload, scope, "--timeout=3m")
 
     @contextmanager
-    def fully_guarded(self, *settings: str, edition: bool = False) -> Iterator[None]:
+    def fully_guarded(self, *settings: str) -> Iterator[None]:
         """Enforces the draft policies. The group `ON_CALL` gets the role of on-call."""
         assert self.installation, "only the real node may be disturbed"
         self.installation.configure(f"rbac.onCallGroups={{{ON_CALL}}}", *settings)
-        options = ["--context", "--edition=2027"] if edition else ["--context"]
-        draft = self.firebreak("init", "policy", *options).stdout.replace("enforcement: Audit", "enforcement: Deny")
+        draft = self.firebreak("init", "policy", "--context").stdout
         until("the policies to be admitted", lambda: self.kubectl("apply", "--filename=-", stdin=draft))
         until(
             "the guards to deny a dry run", lambda: self.firebreak("doctor", "-v").stdout.count("denied a dry run") == 3

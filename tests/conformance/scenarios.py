@@ -245,7 +245,7 @@ def aborted_schedule_is_listed_with_its_restart(box: Sandbox) -> None:
     delete_other_standby(box, *standbys - {box.wait_for_hit()})
     wait_for_abort(box)
     status = box.status()
-    assert box.own("default-databases") in status
+    assert box.own("baseline") in status
     assert f"firebreak resume Schedule/{box.namespace}/repeated" in status
 
 

@@ -278,7 +278,7 @@ def test_gate_is_closed_for_the_last_pod_of_a_pooler(database: Database, results
     cluster = database.cluster
     cluster.kubectl("apply", f"--filename={POOLER}")
     [worker] = until("the pooler", lambda: nodes_of_pooler(database), timeout=120)
-    refusal = cluster.firebreak("risks", f"--may-drain={worker}", "--no-downtime")
+    refusal = cluster.firebreak("risks", f"--may-drain={worker}")
     assert refusal.returncode == 1
     assert "give it a pod on another node first" in refusal.stdout
     with_one = failed_connections_during_drain(database, worker)
@@ -286,7 +286,7 @@ def test_gate_is_closed_for_the_last_pod_of_a_pooler(database: Database, results
     cluster.kubectl("scale", f"--filename={POOLER}", "--replicas=2")
     until("two pods of the pooler", lambda: len(nodes_of_pooler(database)) == 2, timeout=120)
     worker = nodes_of_pooler(database)[0]
-    database.follow(f"firebreak risks --may-drain {worker} --no-downtime --wait 5m")
+    database.follow(f"firebreak risks --may-drain {worker} --wait 5m")
     with_two = failed_connections_during_drain(database, worker)
     cluster.kubectl("delete", f"--filename={POOLER}")
 

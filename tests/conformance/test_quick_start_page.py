@@ -130,7 +130,7 @@ def test_quick_start_protects_a_real_database(
 
     follow("What you need", "Create a database")
     started = sql(node, "orders-db-1", "SELECT pg_postmaster_start_time()")
-    follow("Enforce the policies", "Try to delete the database")
+    follow("Check that it is guarded", "Try to delete the database")
     reader.follow([Command("kubectl delete namespace orders # exits with 1", "DeletionUnconfirmed")])
     assert primaries(node) == ["orders-db-1"]
     assert sql(node, "orders-db-1", "SELECT pg_postmaster_start_time()") == started

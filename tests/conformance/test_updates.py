@@ -98,7 +98,7 @@ def patch(**spec: object) -> list[str]:
 def database(cluster: Cluster, node: Node) -> Iterator[Database]:
     if CLOUDNATIVE_PG not in cluster.versions():
         pytest.skip(f"not installed: {CLOUDNATIVE_PG}")
-    with cluster.fully_guarded(edition=True):
+    with cluster.fully_guarded():
         yield Database(cluster, node)
         writes = cluster.audit.writes(NAMESPACE)
         by_operator = [write for write in writes if write.user.startswith(f"system:serviceaccount:{CLOUDNATIVE_PG}:")]

@@ -99,7 +99,7 @@ class Database:
 def shop(cluster: Cluster, node: Node) -> Iterator[Database]:
     if CLOUDNATIVE_PG not in cluster.versions():
         pytest.skip(f"not installed: {CLOUDNATIVE_PG}")
-    with cluster.fully_guarded(edition=True):
+    with cluster.fully_guarded():
         database = Database(cluster, node, "way-back", "shop")
         # Nothing else changes when the Pooler is added.
         database.apply(database.pooler)

@@ -83,8 +83,9 @@ def test_hostile_text_stays_text_in_live_chaos_and_on_the_page_of_a_database(pag
 def test_pages_name_the_current_context_and_the_evidence_of_enforcement(
     page: Page, dry_run: str, configured: bool, mode: str, expected: str
 ) -> None:
-    policy = {"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "only"}}
-    server = ApiServer([*load("examples/world/*.yaml"), policy | {"spec": {"enforcement": mode}}])
+    policy = {"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "spec": {"enforcement": mode}}
+    replacements = [policy | {"metadata": {"name": name}} for name in ("baseline", "baseline-system")]
+    server = ApiServer([*load("examples/world/*.yaml"), *replacements])
     server.dry_run_error = dry_run
     if configured:
         server.bodies["/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations/firebreak"] = b"{}"
@@ -171,18 +172,18 @@ def test_policy_edit_shows_the_verdicts_that_change(page: Page, demo: str) -> No
     visit(page, demo + "policies")
     expect(page.get_by_role("article", name="orders-failover")).to_contain_text("Soon")
     expect(page.get_by_role("article")).to_contain_text("in namespace orders are exempt from PrimaryAtRisk")
-    policy = page.get_by_role("region", name="default-databases")
+    policy = page.get_by_role("region", name="baseline", exact=True)
     expect(policy).to_contain_text("Protects 3 databases")
     expect(policy).to_contain_text("The primary must never be hit.")
     policy.get_by_role("link", name="Try an edit").click()
     expect(page.get_by_role("status").filter(has_text="would change")).to_contain_text("0 of")
     editor = page.get_by_label("Replacement")
     text = editor.input_value()
-    editor.fill(text.replace("primary: Never", "primary: WithHealthyStandby"))
+    editor.fill(text + "  limits: {database: {primary: WithHealthyStandby}}\n")
     expect(page.get_by_role("row", name="Killing the primary of orders/orders-db")).to_contain_text(
         "Denied → ✓ Allowed"
     )
-    editor.fill(text.replace("quorum:", "quorm:"))
+    editor.fill(text + "  limits: {database: {quorm: Keep}}\n")
     expect(page.locator("#live")).to_contain_text("quorum")
     expect(page.locator("#live")).to_contain_text("Not a valid policy")
 

@@ -96,12 +96,12 @@ fn unordered(table: &str) -> BTreeSet<BTreeSet<&str>> {
     table.lines().map(|row| row.split([' ', '[', ']']).collect()).collect()
 }
 
-/// Follows the quick start from the draft to Deny.
+/// Follows the installation from watching first to Deny.
 fn apply_starter_policy(cluster: &TestCluster) {
-    let page = page("quick-start");
-    let install = commands(&page, "Install");
-    shell(cluster, install.iter().find(|command| command.contains("init policy")).unwrap());
-    let enforce = commands(&page, "Enforce the policies")[0];
+    let page = page("install");
+    let enforce = commands(&page, "Enforce")[1];
+
+    shell(cluster, commands(&page, "Watch first")[0]);
     let findings = doctor(cluster);
     assert!(findings.contains("no policy denies chaos: violations on 0 databases"), "{findings}");
     assert!(findings.contains(enforce), "{findings}");

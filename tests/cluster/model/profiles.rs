@@ -144,7 +144,7 @@ fn assert_generated_objects_take_effect(guarded: &GuardedCluster<'_>) {
         });
     };
     let policies = run(&["init", "policy", "--namespace=guarded"]);
-    apply(&policies.replace("enforcement: Audit", "enforcement: Deny"));
+    apply(&policies);
     wait_for_denial("exempted", true);
     let file = cluster.dir().join("exempted.json");
     std::fs::write(&file, too_long("exempted").to_string()).unwrap();

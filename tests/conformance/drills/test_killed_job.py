@@ -68,7 +68,7 @@ def assert_no_ballast(node: Node) -> None:
 def guarded(with_storage: Cluster, node: Node) -> Iterator[Cluster]:
     node.load(images.kubectl(node.state / "kubectl-image"))
     add_sized_volumes(node)
-    with with_storage.fully_guarded("runs.nodes=true", edition=True):
+    with with_storage.fully_guarded("runs.nodes=true"):
         yield with_storage
 
 

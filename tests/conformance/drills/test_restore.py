@@ -86,7 +86,7 @@ class Original(Source):
 
 @pytest.fixture(scope="module")
 def guarded(with_storage: Cluster) -> Iterator[Cluster]:
-    with with_storage.fully_guarded(edition=True):
+    with with_storage.fully_guarded():
         yield with_storage
 
 

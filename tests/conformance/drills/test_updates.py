@@ -55,7 +55,7 @@ def pair(with_storage: Cluster) -> Iterator[Pair]:
         pytest.skip(f"not installed: {CLOUDNATIVE_PG}")
     pair = Pair(with_storage, "Cluster", CLUSTERS)
     pair.create()
-    with with_storage.fully_guarded(edition=True):
+    with with_storage.fully_guarded():
         yield pair
     pair.delete()
 

@@ -82,7 +82,7 @@ def test_fifty_ordinary_updates_sync_without_a_word(cluster: Cluster, node: Node
         galera.wait_healthy()
         galera.query("CREATE TABLE marks (id int PRIMARY KEY); INSERT INTO marks VALUES (1)")
         shop.wait_healthy()
-        stack.enter_context(cluster.fully_guarded(edition=True))
+        stack.enter_context(cluster.fully_guarded())
         flux = Flux(cluster, node, tools, stack)
         flux.start()
         write_all()

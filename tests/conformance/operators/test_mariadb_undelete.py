@@ -25,7 +25,7 @@ pytestmark = [pytest.mark.tools(MARIADB), pytest.mark.unit(f"{MARIADB}-undelete"
 def keeping(cluster: Cluster) -> Iterator[Cluster]:
     if MARIADB not in cluster.versions():
         pytest.skip(f"not installed: {MARIADB}")
-    with cluster.fully_guarded(edition=True):
+    with cluster.fully_guarded():
         yield cluster
 
 

@@ -98,7 +98,7 @@ def student(
         installation.configure()
         node.kubectl("delete", "blastradiuspolicies", "--all")
         postgres_server.wait_healthy()
-        student.type("firebreak init policy --context --edition 2027 > draft.yaml")
+        student.type("firebreak init policy --context --audit > draft.yaml")
         draft = (student.clone / "draft.yaml").read_text()
         until("the webhook to admit the policies", lambda: node.kubectl("apply", "--filename=-", stdin=draft))
         for command in commands("docs/install.md", "Enforce", "Enforce"):

@@ -34,7 +34,7 @@ def images(node: Node) -> set[str]:
 
 
 def protect_and_fail_over(node: Node, postgres: Postgres, reader: Reader) -> None:
-    """Follows the quick start from enforcing to the report, with the stand-in for its database."""
+    """Follows the quick start from the doctor to the report, with the stand-in for its database."""
     [risks] = reader.follow([Command("firebreak risks")]).values()
     assert re.search(r"NodeLossTakesAllMembers.*\s+shop/pg", risks)
 
@@ -50,7 +50,7 @@ def protect_and_fail_over(node: Node, postgres: Postgres, reader: Reader) -> Non
         "namespace orders": "namespace shop",
         "orders/failover": "shop/failover",
     }
-    lines = [command.line for command in commands(QUICK_START, "Enforce the policies", "Run a failover")]
+    lines = [command.line for command in commands(QUICK_START, "Check that it is guarded", "Run a failover")]
     for shown, stand_in in stand_ins.items():
         lines = [line.replace(shown, stand_in) for line in lines]
     printed = reader.follow([Command(line) for line in lines if not NEEDS_OPERATOR.search(line)])
@@ -66,7 +66,7 @@ def protect_and_fail_over(node: Node, postgres: Postgres, reader: Reader) -> Non
 def test_quick_start_works(node: Node, postgres: Postgres, reader: Reader, results: Results) -> None:
     # The page shows a cluster without a database.
     printed = reader.follow([Command(command.line) for command in commands(QUICK_START, last="Install")])
-    assert printed["firebreak doctor"].count("not enforced, only watched") == 3
+    assert printed["firebreak doctor"].count("  enforced") == 3
     protect_and_fail_over(node, postgres, reader)
     assert all(image.startswith(f"{reader.registry}/firebreak:") for image in images(node))
     results.add("Quick start", "Passed (Recovered)", f"{len(reader.typed)} commands behaved as documented")

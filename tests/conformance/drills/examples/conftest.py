@@ -15,5 +15,5 @@ SETTINGS = ["networkPolicy.egressPorts={8333}"]
 def guarded(with_storage: Cluster, node: Node) -> Iterator[Cluster]:
     node.load(images.kubectl(node.state / "kubectl-image"))
     add_sized_volumes(node)
-    with with_storage.fully_guarded(*SETTINGS, edition=True):
+    with with_storage.fully_guarded(*SETTINGS):
         yield with_storage
