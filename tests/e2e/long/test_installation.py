@@ -4,6 +4,8 @@ import json
 import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
+from pathlib import Path
 
 import pytest
 
@@ -107,8 +109,8 @@ def test_policies_history_and_deletion_records_survive_an_upgrade_and_a_rollback
 
     until("the history", lambda: {name.split("-")[0] for name in stored()} >= {"deletions", "denials", "runs"})
     before = stored()
-    steps = [
-        (lambda: firebreak.upgrade_release(*REUSE_WITH_RECOMMENDED), programs.current()),
+    steps: list[tuple[Callable[[], None], Path]] = [
+        (partial(firebreak.upgrade_release, *REUSE_WITH_RECOMMENDED), programs.current()),
         (firebreak.roll_back, programs.released()),
     ]
     for change, program in steps:
