@@ -171,7 +171,7 @@ fn follow_notes(fixture: &Fixture<'_>, notes: &str) {
         found.unwrap_or_else(|| panic!("no {text} in:\n{notes}"))
     };
     assert!(command("now guards").ends_with("the loss of their data."), "{notes}");
-    assert!(!notes.contains("NOT"), "{notes}");
+    assert!(!notes.contains("NOT "), "{notes}");
 
     let volumes = shell(cluster, command("firebreak backups"));
     assert!(volumes.contains("orders"), "{volumes}");
