@@ -65,7 +65,8 @@ spec:
     databases: [PerconaXtraDBCluster]
   limits:
     minHealthy: 2
-    database: {quorum: Keep, state: Healthy}
+    # A partition stalls writes until the others have evicted the member, which these experiments measure.
+    database: {quorum: Keep, state: Healthy, writeStalls: Warn}
   rules:
     - name: writer-kept
       expression: |-

@@ -116,5 +116,5 @@ apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: current}
 spec:
-  edition: 2027 # > It has the defaults of edition 2027
+  edition: 2027 # > It starts from the limits of the baseline
   updates: {whenHarmful: Deny} # > An update that leaves a database worse off needs a confirmation.

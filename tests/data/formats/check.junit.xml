@@ -8,7 +8,10 @@
   it can hit 10 of 10 pods of StatefulSet payments/ledger for 5m (mode all)
     for example ledger-0, ledger-1, ledger-2, ledger-3, ledger-4 and 5 more
 
+  warning: MinHealthyBreached is lifted by Exemption november
   warning: BudgetExceeded is lifted by Exemption november
+  warning: BudgetExceeded is lifted by Exemption november
+  warning: MaxShareExceeded is lifted by Exemption november
   warning: MaxShareExceeded is lifted by Exemption november
   warning: MaxPodsExceeded is lifted by Exemption november
   warning: pods were inferred from manifests and assumed to be healthy</system-out></testcase>
@@ -18,9 +21,11 @@
   it can hit 6 of 10 pods of StatefulSet payments/ledger for 5m (mode fixed-percent, value "60")
     for example ledger-0, ledger-1, ledger-2, ledger-3, ledger-4 and 1 more
 
-  BudgetExceeded    policy production, limit respectBudgets: disrupting 6 pods exceeds the limit of 2 set by PodDisruptionBudget payments/ledger
+  BudgetExceeded    policies baseline, production, limit respectBudgets: disrupting 6 pods exceeds the limit of 2 set by PodDisruptionBudget payments/ledger
   MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 pods) exceeds the limit of 25%
                     for both, at spec.value: reduce the value to 20 or less
+  MaxShareExceeded  policy baseline, limit maxSharePercent: 60% of StatefulSet payments/ledger (6 of 10 pods) exceeds the limit of 50%
+                    at spec.value: reduce the value to 50 or less
   MaxPodsExceeded   policy trial, limit maxPods (Warn): a blast radius of 6 pods exceeds the limit of 1
                     at spec.value: reduce the value to 10 or less
 

@@ -10,6 +10,7 @@ use firebreak::model::inventory::{Inventory, Origin};
 use firebreak::server::webhook::handlers::ValidatingWebhook;
 use serde_json::{Value, json};
 
+use super::NO_BASELINE;
 use super::console::{Console, form};
 use crate::server::webhook::record;
 use crate::server::webhook::validating::{review, send};
@@ -106,14 +107,21 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
     for (text, reason) in objects() {
         dir.add("object.yaml", &text);
         let is_denied = reason.is_some();
+
+        // Nothing denies these two, but their databases are not in the world, so no command succeeds.
+        let is_unjudged =
+            !is_denied && (text.contains("ExperimentSuite") || text.contains("name: later"));
+        let fails = is_denied || is_unjudged;
         for command in ["check", "audit"] {
             let output = dir.run(&[command, "object.yaml", &world]);
-            assert_eq!(output.code != Some(0), is_denied, "{command}: {text}{}", output.describe());
+            let context = format!("{command}: {text}{}", output.describe());
+            assert_eq!(output.code != Some(0), fails, "{context}");
+            assert_eq!(output.out.contains("could not be judged"), is_unjudged, "{context}");
         }
 
         let exempt = dir.run(&["exempt", "object.yaml", &world, "--for=1h", "--reason=test"]);
         let finds_denial = !exempt.out.is_empty() || exempt.code != Some(0);
-        assert_eq!(finds_denial, is_denied, "{text}{}", exempt.describe());
+        assert_eq!(finds_denial, fails, "{text}{}", exempt.describe());
 
         let blocks =
             "```text world\nworld/ledger.yaml\n```\n\n## Case\n\n```text object\nobject.yaml\n```";
@@ -208,7 +216,7 @@ fn exempt_command_of_a_denial_works_as_printed() {
         let denial = dir.run(&[&["check"], arguments].concat());
         let command =
             denial.out.split('`').find(|part| part.starts_with("firebreak exempt")).unwrap();
-        let command = command.replace("FILE", "half.yaml");
+        let command = command.replace("FILE", "half.yaml").replace("TEXT", "drill");
         let words: Vec<&str> = command.split(' ').skip(1).collect();
         assert_output(&dir.run(&words), 0, &["kind: Exemption", "MaxShareExceeded"]);
     }
@@ -223,7 +231,7 @@ fn commands_take_their_inputs_from_the_project_file() {
         (&["plan"][..], "hits 6 of 10"),
         (&["review", "--from=."], "1 compared"),
         (&["exempt", "--for=1h", "--reason=test"], "kind: Exemption"),
-        (&["audit"], "policies: production (given)"),
+        (&["audit"], "production (from the cluster)"),
         (&["databases"], "reading the project's world"),
         (&["init", "experiment"], "name: ledger-pod-delete"),
     ] {
@@ -254,13 +262,15 @@ fn preview_of_a_scale_fault_knows_which_ordinal_goes() {
     );
     let dir = TempDir::with(&[("world.json", &world.to_string()), ("scale.yaml", &scale)]);
     let output = dir.run(&["check", "scale.yaml", "--world=world.json"]);
-    assert_output(&output, 0, &["it cannot run: scaling down", "removes pg-2"]);
+    assert_output(&output, 2, &["it cannot run: scaling down", "removes pg-2"]);
     assert!(!output.out.contains("for example"), "{}", output.out);
 }
 
 #[test]
 fn retry_is_advised_only_if_it_can_help() {
     let dir = shop();
+    // The baseline allows one experiment at a time, so it would always advise a retry.
+    dir.add("world/baseline.yaml", NO_BASELINE);
     dir.add("world/other.yaml", &kill_one().replace("kill-one", "other"));
     for (minimum, can_help) in [(9, true), (10, false)] {
         dir.add(

@@ -42,7 +42,7 @@ const BLIND: [(&str, &[&str], &str); 6] = [
     ),
     (
         "--world world.yaml",
-        &["review --from old.yaml --to new.yaml"],
+        &["review --from new.yaml --to old.yaml"],
         "no chaos object was compared",
     ),
     (
@@ -90,7 +90,7 @@ fn no_command_succeeds_where_it_could_not_look() {
 fn check_without_a_cluster_says_in_every_format_what_it_left_out() {
     for format in ["text", "json", "sarif", "junit", "github", "gitlab", "markdown"] {
         let output = run("review-depends-on-the-hour", &format!("check kill.yaml -o {format}"));
-        assert_output(&output, 0, &["were not evaluated"]);
+        assert_output(&output, 2, &["were not evaluated"]);
     }
 }
 
@@ -101,7 +101,7 @@ fn check_names_a_namespace_that_the_cluster_lacks() {
     let world = format!("--world={}/world.yaml", case("exemption-outlives-its-fault"));
     for format in ["text", "json", "sarif", "junit"] {
         let output = dir.run(&["check", "kill.yaml", &world, "-n=shoop", "-o", format]);
-        assert_output(&output, 0, &["shoop/kill matches no pods", "did you mean `shop`?"]);
+        assert_output(&output, 2, &["shoop/kill matches no pods", "did you mean `shop`?"]);
     }
 }
 
@@ -168,14 +168,14 @@ fn review_compares_the_chaos_of_the_project() {
 }
 
 #[test]
-fn review_fails_when_a_policy_leaves_deny_mode_although_no_chaos_shows_it() {
+fn review_fails_when_a_policy_lowers_its_enforcement_although_no_chaos_shows_it() {
     let policy = |mode: &str| {
         format!(
             "{{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {{name: all}}, spec: {{enforcement: {mode}, limits: {{maxPods: 100}}}}}}"
         )
     };
     for (from, to, code) in
-        [("Deny", "Audit", 1), ("Deny", "Warn", 1), ("Warn", "Audit", 0), ("Audit", "Deny", 0)]
+        [("Deny", "Audit", 1), ("Deny", "Warn", 1), ("Warn", "Audit", 1), ("Audit", "Deny", 0)]
     {
         let dir = TempDir::with(&[("from.yaml", &policy(from)), ("to.yaml", &policy(to))]);
         let dir = dir.path().display();
@@ -213,16 +213,14 @@ fn review_finds_the_same_changes_at_every_hour() {
 #[test]
 fn starter_policy_protects_a_later_database_as_the_built_in_one_does() {
     let name = "draft-policy-omits-databases";
-    let draft = run(name, "init policy --world world.yaml")
-        .out
-        .replace("enforcement: Audit", "enforcement: Deny");
+    let draft = run(name, "init policy --world world.yaml").out;
     let dir = TempDir::with(&[("policy.yaml", &draft)]);
     let policy = format!("{}/policy.yaml", dir.path().display());
     let check = format!(
         "check kill-primary.yaml --world world.yaml --world later-database.yaml --policy {policy}"
     );
     assert_output(&run(name, &check), 1, &["PrimaryAtRisk"]);
-    assert!(draft.contains("teams: {isolate: true, requireConsent: true}"), "{draft}");
+    assert!(draft.contains("edition: 2027"), "{draft}");
     let examples = root().join("examples").display().to_string();
     let built_in = root().join("policies/baseline.yaml").display().to_string();
     let review = format!(
@@ -249,14 +247,16 @@ fn second_person_guards_an_exemption_from_another_policy() {
 #[test]
 fn exemption_for_a_deletion_admits_no_partition() {
     let name = "exemption-outlives-its-fault";
+    let no_failover = "{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {name: no-failover}, spec: {limits: {database: {primary: Never}}}}";
+    let policies = TempDir::with(&[("policy.yaml", no_failover)]);
     let inputs = format!(
         "--world world.yaml --now 2026-11-24T10:00:00Z --policy {}",
-        root().join("policies/baseline.yaml").display()
+        policies.path().display()
     );
     let exemption = run(name, &format!("exempt delete.yaml --for 2h --reason drill {inputs}")).out;
     let dir = TempDir::with(&[("exemption.yaml", &exemption)]);
     let check =
         |file: &str| run(name, &format!("check {file} {inputs} --policy {}", dir.path().display()));
-    assert_output(&check("delete.yaml"), 0, &[]);
+    assert_output(&check("delete.yaml"), 0, &["is lifted by Exemption"]);
     assert_output(&check("partition.yaml"), 1, &["PrimaryAtRisk"]);
 }

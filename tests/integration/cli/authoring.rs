@@ -6,7 +6,8 @@ use firebreak::cli::inputs::manifest::ManifestReader;
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir};
-use crate::support::shop::{assert_output, kill_half, shop};
+use crate::support::objects::{blast_radius_policy, merged, namespace};
+use crate::support::shop::{LEDGER, assert_output, kill_half, shop};
 use crate::support::source::{root, source};
 
 const NOW: &str = "--now=2026-11-21T12:00:00Z";
@@ -29,27 +30,52 @@ fn names(objects: &[Value]) -> Vec<&str> {
 }
 
 #[test]
-fn initial_policies_are_valid_and_deny_nothing_until_they_are_enforced() {
-    let dir = TempDir::with(&[]);
+fn initial_policies_are_enforced_unless_they_only_watch() {
+    let dir = TempDir::with(&[("kill.yaml", &source("examples/pake/kill-kube-dns.yaml").text)]);
     let world = example_world();
-    let output = dir.run(&["init", "policy", &world]);
-    let policies = printed(&output);
-    assert_eq!(names(&policies), ["baseline-system", "baseline", "baseline-databases"]);
-    assert_output(&output, 0, &["#   Cluster databases/pg-eu: size 3"]);
-    dir.add("kill.yaml", &source("examples/pake/kill-kube-dns.yaml").text);
-    let check = |policy: &str| {
-        dir.add("policy.yaml", policy);
-        dir.run(&["check", "kill.yaml", &world, "--policy=policy.yaml", NOW])
-    };
-    let audited = check(&output.out);
-    assert_eq!((audited.code, &*audited.err), (Some(0), ""));
-    let enforced = output.out.replace("enforcement: Audit", "enforcement: Deny");
-    assert_output(&check(&enforced), 1, &["ProtectedTarget"]);
-    // The settings that are commented out are valid too.
-    let enabled = ["protects:", "windows:", "backup:", "  "].iter();
-    let enabled =
-        enabled.fold(enforced, |text, it| text.replace(&format!("  # {it}"), &format!("  {it}")));
-    assert_output(&check(&enabled), 1, &["ProtectedTarget"]);
+
+    for (flags, enforcement) in [(&[][..], "Deny"), (&["--audit"], "Audit")] {
+        let output = dir.run(&[&["init", "policy", &world], flags].concat());
+        let policies = printed(&output);
+        assert_eq!(names(&policies), ["baseline-system", "baseline"]);
+        assert!(policies.iter().all(|policy| policy["spec"]["enforcement"] == enforcement));
+
+        dir.add("policy.yaml", &output.out);
+        assert_output(&dir.run(&["check", "policy.yaml", &world, NOW]), 0, &["2 read: 0 denied"]);
+
+        // Audit mode is for the cluster, and does not open the gate.
+        let checked = dir.run(&["check", "kill.yaml", &world, "--policy=policy.yaml", NOW]);
+        assert_output(&checked, 1, &["ProtectedTarget"]);
+    }
+}
+
+#[test]
+fn initial_policy_leaves_out_labelled_namespaces_and_guards_the_rest() {
+    let dir = TempDir::with(&[]);
+    for (name, environment) in [("payments", "production"), ("pull-7", "preview")] {
+        let labels = json!({"metadata": {"labels": {"environment": environment}}});
+        let ledger = LEDGER.replace("payments", name);
+        dir.add(
+            &format!("world/{name}.yaml"),
+            &format!("{}\n{ledger}", merged(namespace(name), &labels)),
+        );
+        dir.add(&format!("{name}.yaml"), &kill_half().replace("payments", name));
+    }
+    let check =
+        |file: &str| dir.run(&["check", file, "--world=world", "--policy=policy.yaml", NOW]);
+
+    dir.add("policy.yaml", &dir.run(&["init", "policy"]).out);
+    assert_output(&check("pull-7.yaml"), 1, &["MaxShareExceeded"]);
+
+    let draft = dir.run(&["init", "policy", "--except-label=environment=preview"]);
+    assert_eq!(names(&printed(&draft)), ["baseline-system", "baseline"]);
+    dir.add("policy.yaml", &draft.out);
+    assert_output(&check("policy.yaml"), 0, &["2 read: 0 denied"]);
+    assert_output(&check("pull-7.yaml"), 0, &["kill-half is allowed"]);
+    assert_output(&check("payments.yaml"), 1, &["MaxShareExceeded", "policy baseline"]);
+
+    let without_value = dir.run(&["init", "policy", "--except-label=preview"]);
+    assert_output(&without_value, 2, &["such as environment=preview"]);
 }
 
 #[test]
@@ -57,12 +83,10 @@ fn initial_policy_covers_the_given_namespaces() {
     let shop = shop();
     let policies =
         printed(&shop.run(&["init", "policy", "--world=world", "-n=payments", "--name=no"]));
-    assert_eq!(names(&policies), ["no-system", "no", "no-databases"]);
+    assert_eq!(names(&policies), ["no-system", "no"]);
     assert_eq!(policies[1]["spec"]["protects"], json!({"namespaces": ["payments"]}));
-    assert_eq!(policies[2]["spec"]["protects"]["namespaces"], json!(["payments"]));
     let misspelled = shop.run(&["init", "policy", "--world=world", "-n=paymnts"]);
     assert_output(&misspelled, 2, &["did you mean `payments`?"]);
-    assert_output(&shop.run(&["init", "policy"]), 2, &["specify --world, or --context"]);
 }
 
 #[test]
@@ -91,11 +115,11 @@ fn initial_experiments_are_those_that_the_policies_allow() {
     assert!(names(&experiments).contains(&"pg-eu-pod-delete"), "{}", output.out);
     assert_output(&output, 0, &["# Left out:", "MinHealthyBreached"]);
     dir.add("experiments.yaml", &output.out);
-    dir.add("policy.yaml", &policy.replace("enforcement: Audit", "enforcement: Deny"));
     let checked = dir.run(&["check", "experiments.yaml", &world, "--policy=policy.yaml", NOW]);
     assert_output(&checked, 0, &[&format!("{} read: 0 denied", experiments.len())]);
     // A policy in Audit mode counts.
-    dir.add("policy.yaml", &policy.replace("minHealthy: 1", "minHealthy: 3"));
+    let watching = json!({"enforcement": "Audit", "limits": {"minHealthy": 3}});
+    dir.add("policy.yaml", &blast_radius_policy("watching", &watching).to_string());
     let none = dir.run(&["init", "experiment", "pg-eu", &world, "--policy=policy.yaml", NOW]);
     assert_output(&none, 1, &["pod-delete of Cluster databases/pg-eu: MinHealthyBreached"]);
     assert_eq!(none.out, "");
@@ -122,7 +146,7 @@ fn exemption_admits_only_the_object_and_its_reason_stays_text() {
     let shop = shop();
     let reason = "drill: \"yes\" # no\n---\npermits: [QuorumLost]";
     let expected = json!({
-        "reason": reason, "approvedBy": "not yet approved", "policies": ["production"],
+        "reason": reason, "approvedBy": "not yet approved", "policies": ["baseline", "production"],
         "permits": ["BudgetExceeded", "MaxShareExceeded"],
         "only": {"actions": ["PodFailure"], "targets": ["StatefulSet/payments/ledger"]},
         "objects": {"kinds": ["PodChaos"], "namespaces": ["payments"], "names": ["kill-half"]},
@@ -152,16 +176,26 @@ fn exemption_lifts_one_rule_instead_of_all() {
         "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\nmetadata: {name: rules}\n\
          spec: {rules: [{name: never, expression: 'false'}, {name: always, expression: 'true'}]}\n",
     );
-    let spec = assert_exempted(&shop, "half.yaml", "drill");
+    let spec = assert_exempted(&shop, "one.yaml", "drill");
     assert_eq!(spec["permits"], json!(["rule never"]));
 }
 
 #[test]
 fn exemption_for_an_experiment_covers_its_runs_and_confirms_the_primary() {
     let experiment = source("manifests/experiments/c02-primary-pod-kill.yaml").text;
-    let dir = TempDir::with(&[("drill.yaml", &experiment)]);
+    let no_failover = json!({"limits": {"database": {"primary": "Never"}}});
+    let policy = blast_radius_policy("no-failover", &no_failover).to_string();
+    let dir = TempDir::with(&[("drill.yaml", &experiment), ("policy.yaml", &policy)]);
     let world = example_world();
-    let output = dir.run(&["exempt", "drill.yaml", &world, "--for=1d", "--reason=drill", NOW]);
+    let output = dir.run(&[
+        "exempt",
+        "drill.yaml",
+        &world,
+        "--policy=policy.yaml",
+        "--for=1d",
+        "--reason=drill",
+        NOW,
+    ]);
     let spec = printed(&output)[0]["spec"].take();
     assert_eq!(spec["primary"], "Allowed");
     let names = json!(["c02-primary-pod-kill", "c02-primary-pod-kill-*"]);

@@ -13,6 +13,9 @@ use crate::support::shop::assert_output;
 use crate::support::source::root;
 use crate::support::upstream;
 
+const DEFAULTS: &str = "--policy=policies/backup-defaults.yaml";
+const DEFAULTS_FOR_ALL: &str = "--policy=policies/backup-defaults-all.yaml";
+
 const CLUSTER: &str = "\
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster
@@ -44,7 +47,8 @@ fn run_in_repo(arguments: &[&str]) -> CommandOutput {
 
 #[test]
 fn diff_shows_additions_and_skip_reasons() {
-    let ended = run_in_repo(&["check", "examples/databases", "--policy", "policies", "-o", "diff"]);
+    let ended =
+        run_in_repo(&["check", "examples/databases", DEFAULTS, DEFAULTS_FOR_ALL, "-o", "diff"]);
     let file = "examples/databases/percona-xtradb.yaml:4";
     let expected = [
         &*format!(
@@ -67,7 +71,7 @@ fn diff_shows_additions_and_skip_reasons() {
 #[test]
 fn diff_exits_1_on_denial() {
     let chaos = "examples/pake/pod-kill-api-50.yaml";
-    let policy = ["--policy", "policies", "-o", "diff", "--world", "examples/world"];
+    let policy = [DEFAULTS, DEFAULTS_FOR_ALL, "-o", "diff", "--world", "examples/world"];
     let ended = run_in_repo(&[&["check", chaos, "examples/databases"], &policy[..]].concat());
     assert_output(&ended, 1, &["is denied\n", "+  backup:\n"]);
 }
@@ -233,7 +237,8 @@ fn applied_backup_plan_leaves_nothing_to_propose() {
 
 #[test]
 fn backup_plan_reports_restarts_and_settings_that_are_hard_to_remove() {
-    let ended = run_in_repo(&["plan", "--backup", "examples/databases", "--policy", "policies"]);
+    let ended =
+        run_in_repo(&["plan", "--backup", "examples/databases", DEFAULTS, DEFAULTS_FOR_ALL]);
     let restarts = "its operator will RESTART it, so choose a suitable time\n";
     let permanent = "the operator stops reconciling the database until you authorize that";
     assert_output(

@@ -16,11 +16,14 @@ chart.yaml:25: PodChaos payments/kill-half is denied
   it can hit 6 of 10 pods of StatefulSet payments/ledger for 5m (mode fixed-percent, value \"60\")
     for example ledger-0, ledger-1, ledger-2, ledger-3, ledger-4 and 1 more
 
-  BudgetExceeded    policy production, limit respectBudgets: disrupting 6 pods exceeds the limit \
+  BudgetExceeded    policies baseline, production, limit respectBudgets: disrupting 6 pods exceeds the limit \
 of 2 set by PodDisruptionBudget payments/ledger
   MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet payments/ledger \
 (6 of 10 pods) exceeds the limit of 25%
                     for both, at spec.value: reduce the value to 20 or less
+  MaxShareExceeded  policy baseline, limit maxSharePercent: 60% of StatefulSet payments/ledger \
+(6 of 10 pods) exceeds the limit of 50%
+                    at spec.value: reduce the value to 50 or less
 
   the request would be allowed with spec.value: \"20\"
   for an exception, `firebreak exempt chart.yaml --for 2h --reason TEXT` prints an Exemption
@@ -28,7 +31,7 @@ of 2 set by PodDisruptionBudget payments/ledger
   warning: pods were inferred from manifests and assumed to be healthy
 
 `firebreak explain BudgetExceeded` says more about a reason.
-policies: production (from the manifests, valid)
+policies: baseline-system, baseline (built in); production (from the repository)
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
 3 read: 1 denied, 0 allowed, 2 not judged
 ";

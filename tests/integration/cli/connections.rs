@@ -19,7 +19,8 @@ use tokio_rustls::TlsAcceptor;
 
 use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 use crate::support::read_only::read_only_api;
-use crate::support::shop::{assert_output, kill_one};
+use crate::support::shop::assert_output;
+use crate::support::source::source;
 use crate::support::tls_client::TestCa;
 use crate::support::world::World;
 
@@ -44,7 +45,7 @@ impl Network {
             issuer: start_issuer().await,
             proxy: listener.local_addr().unwrap().to_string(),
             traffic: Mutex::default(),
-            dir: TempDir::with(&[("one.yaml", &kill_one())]),
+            dir: TempDir::with(&[("one.yaml", &source("examples/allowed/api-pod-kill.yaml").text)]),
         });
         let shared = Arc::downgrade(&network);
         tokio::spawn(async move {

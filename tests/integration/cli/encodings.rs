@@ -31,6 +31,11 @@ fn latin_1(text: &str) -> Vec<u8> {
     text.chars().map(|letter| u8::try_from(letter).unwrap()).collect()
 }
 
+/// `init` extends the project file only if it writes a draft, which it does in a repository without policies.
+fn remove_policy(dir: &TempDir) {
+    fs::remove_file(dir.path().join("policy.yaml")).unwrap();
+}
+
 /// Creates a repository with one commit, in which each file starts with [`COMMENT`].
 fn repository(encode: Encode) -> TempDir {
     let dir = TempDir::with(&[]);
@@ -96,6 +101,9 @@ fn file_with_invalid_bytes_is_not_rewritten() {
     for (name, line) in [(".firebreak.yaml", "init"), ("tests.yaml", "test tests.yaml --update")] {
         let dir = repository(|text| text.into());
         save_as_latin_1(&dir, name);
+        if line == "init" {
+            remove_policy(&dir);
+        }
         commit(&dir);
         let before = fs::read(dir.path().join(name)).unwrap();
 
@@ -122,8 +130,11 @@ fn rewritten_files_keep_their_text_as_utf_8() {
         assert!(text_of("tests.yaml").starts_with(&format!("{COMMENT}tests:\n")));
         assert_output(&run(&dir, "test tests.yaml"), 0, &["1 run: 1 passed"]);
 
+        remove_policy(&dir);
         assert_output(&run(&dir, "init"), 0, &[]);
-        let expected = format!("{COMMENT}exclude: [settings.yaml, tests.yaml]\nedition: 2027\n");
+        let expected = format!(
+            "{COMMENT}exclude: [settings.yaml, tests.yaml]\npolicies: [firebreak/policies.yaml]\n"
+        );
         assert_eq!(text_of(".firebreak.yaml"), expected);
     }
 }

@@ -24,7 +24,7 @@ fn each_class_of_name_is_explained() {
         ("firebreak.dev/backs-up", &["is an annotation", "On: CronJob"]),
         ("firebreak.dev/accept-risk.NoBudget", &["firebreak.dev/accept-risk.REASON is"]),
         ("cnpg", &["cloudnative-pg is an operator.", "isWALArchiver"]),
-        ("baseline", &["baseline is a built-in policy.", "--show-policies --edition 2027"]),
+        ("baseline", &["baseline is a built-in policy.", "--show-policies"]),
         ("postgresql", &["postgresql is a database engine.", "zalando is an operator."]),
         ("PodChaos", &["API group `chaos-mesh.org`"]),
         ("relaxedBecause", &["is a key of the project file", "must differ"]),

@@ -138,7 +138,7 @@ async fn name_has_to_exist_in_only_one_cluster() {
         2,
         &["us: database \"order\" not found; did you mean"],
     );
-    fleet.prints("risks -n shop --contexts=eu,us", 0, &["orders"]);
+    fleet.prints("risks -n shop --contexts=eu,us", 1, &["orders"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -271,7 +271,7 @@ async fn replica_cluster_is_linked_only_on_evidence() {
         }
         let report = fleet.run("report --since=1d --contexts=eu,us", 0).out;
         assert_eq!(report.contains("every known copy is in region"), !is_linked);
-        let risks = fleet.run("risks --contexts=eu,us -o json", 0).json();
+        let risks = fleet.run("risks --contexts=eu,us -o json", 1).json();
         let is_in_one_region = risks["findings"].as_array().unwrap().iter().any(|finding| {
             finding["cluster"] == "eu" && finding["reason"] == "NoCopyOutsideRegion"
         });

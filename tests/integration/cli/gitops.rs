@@ -112,7 +112,11 @@ fn ignored_file_is_judged_if_git_tracks_it() {
         assert!(dir.command("git").args(arguments).output().unwrap().status.success());
     };
     git(&["init"]);
-    assert_output(&dir.run(&["check", "."]), 0, &["rendered/half.yaml: it looks like chaos"]);
+    assert_output(
+        &dir.run(&["check", "."]),
+        2,
+        &["rendered/half.yaml: not judged: it looks like chaos"],
+    );
     git(&["add", "--force", "rendered"]);
     assert_output(&dir.run(&["check", "."]), 1, &["1 denied"]);
 }
@@ -123,13 +127,14 @@ fn unrendered_input_is_listed_with_its_cause_and_fix() {
         ("app/kustomization.yaml", "helmCharts: [{name: web}]\n"),
         ("ledger.yaml", LEDGER),
     ]);
-    assert_output(&dir.run(&["check", "."]), 0, &["1 not rendered"]);
+    assert_output(&dir.run(&["check", "."]), 2, &["1 not rendered"]);
     let expected = json!([{"file": "./app/kustomization.yaml",
         "cause": "the chart web of its helmCharts is not at hand",
         "fix": "put it in ./app/charts/web"}]);
     assert_eq!(dir.run(&["check", ".", "--format=json"]).json()["unrendered"], expected);
     let sarif = dir.run(&["check", ".", "--format=sarif"]).json();
-    assert_eq!(sarif["runs"][0]["results"][0]["ruleId"], "NotRendered");
+    let result = &sarif["runs"][0]["results"][0];
+    assert!(result["level"] == "error" && result.to_string().contains("helmCharts"), "{result}");
     assert_output(&dir.run(&["check", ".", "--require-rendered"]), 2, &["helmCharts"]);
 }
 

@@ -6,8 +6,7 @@ use serde_json::{Value, json};
 use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one, pod_failure, shop};
 use crate::support::source::source;
 
-const BUILT_IN_POLICIES: &str = "policies: default, default-databases, default-system (built-in default, because none was \
- given)\n";
+const BUILT_IN_POLICIES: &str = "policies: baseline-system, baseline (built in)\n";
 
 #[test]
 fn every_input_form_is_read() {
@@ -147,7 +146,7 @@ fn world_without_pods_infers_them_from_workloads() {
     // If the world contains any Pod with a status, its list of Pods is taken to be complete.
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\nstatus: {phase: Running}\n";
     shop.add("world/pods.yaml", pod);
-    assert_output(&check(), 0, &["it matches no pods now"]);
+    assert_output(&check(), 1, &["it matches no pods now", "NoTarget"]);
 }
 
 #[test]
@@ -159,18 +158,18 @@ fn unknown_chaos_kind_is_denied() {
 }
 
 #[test]
-fn policy_precedence_is_flag_then_world_then_built_in() {
+fn policies_of_the_flag_and_of_the_files_add_to_the_built_in_ones() {
     let shop = shop();
     shop.add("mild.yaml", &POLICY.replace("production", "mild").replace("25", "100"));
     shop.add("bare/ledger.yaml", LEDGER);
     let given = shop.run(&["check", "one.yaml", "world", "--policy", "mild.yaml"]);
-    assert_output(&given, 0, &["policies: mild (given)\n"]);
+    assert_output(&given, 0, &["(built in); mild (named); production (from the repository)\n"]);
     let found = shop.run(&["check", "one.yaml", "world"]);
-    assert_output(&found, 0, &["policies: production (from the manifests, valid)\n"]);
+    assert_output(&found, 0, &["(built in); production (from the repository)\n"]);
     let shipped = shop.run(&["check", "one.yaml", "bare"]);
     assert_output(&shipped, 0, &[BUILT_IN_POLICIES]);
     let json = shop.run(&["check", "one.yaml", "bare", "--format", "json"]).json();
-    assert_eq!(json["policies"].as_array().unwrap().len(), 3);
+    assert_eq!(json["policies"], serde_json::json!(["baseline", "baseline-system"]));
     assert_eq!(json["policiesFrom"], "shipped");
 }
 
@@ -191,7 +190,7 @@ metadata: {name: game-day}
 spec:
   reason: the game day
   approvedBy: the owner of the ledger
-  policies: [default, production]
+  policies: [baseline, production]
   permits: [MaxShareExceeded]
   objects: {namespaces: [payments]}
   from: 2026-11-21T08:00:00Z
@@ -224,17 +223,14 @@ fn as_flags_set_the_requesting_user() {
 }
 
 #[test]
-fn built_in_policies_match_default_yaml() {
+fn built_in_policies_match_baseline_yaml() {
     let shop = shop();
     let shipped = source("policies/baseline.yaml").text;
-    shop.add("default.yaml", &shipped);
+    shop.add("baseline.yaml", &shipped);
     shop.add("bare/ledger.yaml", LEDGER);
-    let by_name = shop.run(&["check", "half.yaml", "bare", "--policy", "default.yaml"]);
+    let by_name = shop.run(&["check", "half.yaml", "bare", "--policy", "baseline.yaml"]);
     let by_default = shop.run(&["check", "half.yaml", "bare"]);
-    assert_eq!(
-        by_name.out.replace("(given)", "").replace(" --policy=default.yaml", ""),
-        by_default.out.replace("(built-in default, because none was given)", "")
-    );
+    assert_eq!(by_name.out.replace(" --policy=baseline.yaml", ""), by_default.out);
 }
 
 #[test]
@@ -281,11 +277,20 @@ fn policy_of_unknown_kind_is_rejected() {
 fn invalid_policy_is_rejected_even_if_another_is_in_force() {
     let shop = shop();
     shop.add("mild.yaml", &POLICY.replace("25", "100"));
-    let check = || shop.run(&["check", "one.yaml", "policies", "--policy", "mild.yaml"]);
+    let check = || {
+        shop.run(&[
+            "check",
+            "one.yaml",
+            "policies",
+            "--world=world/ledger.yaml",
+            "--policy",
+            "mild.yaml",
+        ])
+    };
     // Two policies may have the same name, since each may be for a different cluster.
     shop.add("policies/a.yaml", POLICY);
     shop.add("policies/b.yaml", &POLICY.replace("25", "50"));
-    assert_output(&check(), 0, &["1 read: 0 denied"]);
+    assert_output(&check(), 0, &["3 read: 0 denied"]);
     shop.add("policies/b.yaml", &POLICY.replace("25", "250"));
     let expected = ["invalid policy", "spec.limits.maxSharePercent"];
     assert_output(&check(), 2, &expected);
@@ -323,19 +328,18 @@ fn live_object_is_not_concurrent_with_itself() {
 }
 
 #[test]
-fn empty_selection_warns_if_no_cluster_was_given() {
+fn empty_selection_asks_for_a_cluster_only_if_none_was_given() {
     let shop = shop();
-    let no_match = "it matches no pods now";
-    let warning = "warning: limits that depend on its pods";
-    assert_output(&shop.run(&["check", "one.yaml"]), 0, &[warning]);
+    let advice = "specify --world or --context";
+    assert_output(&shop.run(&["check", "one.yaml"]), 2, &[advice]);
     let pod = "apiVersion: v1\nkind: Pod\nmetadata: {name: other, namespace: shop}\nstatus: {phase: Running}\n";
     shop.add("other/pod.yaml", pod);
-    for (call, expected) in [
-        (&["check", "one.yaml", "world"][..], "it can hit 1 of 10 pods"),
-        (&["check", "one.yaml", "--world", "other"][..], no_match),
+    for (call, code, expected) in [
+        (&["check", "one.yaml", "world"][..], 0, "it can hit 1 of 10 pods"),
+        (&["check", "one.yaml", "--world", "other"][..], 2, "it matches no pods now"),
     ] {
         let ended = shop.run(call);
-        assert_output(&ended, 0, &[expected]);
-        assert!(!ended.describe().contains(warning), "{}", ended.describe());
+        assert_output(&ended, code, &[expected]);
+        assert!(!ended.describe().contains(advice), "{}", ended.describe());
     }
 }

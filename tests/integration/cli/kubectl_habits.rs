@@ -53,7 +53,7 @@ fn printed_names_are_accepted_with_and_without_their_namespace() {
     assert!(names.lines().count() > 2, "{names}");
     for qualified in names.lines() {
         let (namespace, name) = qualified.split_once('/').unwrap();
-        for command in ["databases", "risks"] {
+        for command in ["databases", "risks --fail-on=never"] {
             let expected = in_shop(&format!("{command} {qualified}"));
             assert_eq!(expected.code, Some(0), "{}", expected.describe());
             assert_eq!(in_shop(&format!("{command} -n {namespace} {name}")).out, expected.out);

@@ -171,17 +171,18 @@ async fn snapshot_is_complete_even_if_stdout_is_closed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn cluster_policies_apply_unless_others_are_given() {
+async fn cluster_policies_apply_beside_those_that_are_given() {
     let cluster = start_cluster(&ledger_objects()).await;
-    let policies_line = "policies: production (from the cluster)";
+    let policies_line = "(built in); production (from the cluster)";
     assert_output(&cluster.run(&["check", "half.yaml"]), 1, &["MaxPodsExceeded", policies_line]);
     assert_output(&cluster.run(&["check", "one.yaml"]), 0, &[policies_line]);
     let six = "apiVersion: firebreak.dev/v1alpha1\nkind: BlastRadiusPolicy\n\
                metadata: {name: six}\nspec: {limits: {maxPods: 6}}\n";
     cluster.dir.add("six.yaml", six);
-    cluster.take_uris();
     let given = cluster.run(&["check", "half.yaml", "--policy", "six.yaml"]);
-    assert_output(&given, 0, &["policies: six (given)"]);
+    assert_output(&given, 1, &["MaxPodsExceeded", policies_line, "six (named)"]);
+
+    cluster.take_uris();
     let plan = cluster.run(&["plan", "half.yaml"]);
     assert_output(&plan, 0, &["hits 6 of 10"]);
     let requests = cluster.take_uris();
@@ -195,7 +196,7 @@ async fn given_backup_defaults_do_not_replace_cluster_policies() {
     cluster.dir.add("defaults.yaml", &defaults.unwrap());
     for command in ["check", "audit"] {
         let ended = cluster.run(&[command, "half.yaml", "--policy", "defaults.yaml"]);
-        let policies_line = "policies: production (from the cluster)";
+        let policies_line = "(built in); production (from the cluster)";
         assert_output(&ended, 1, &["MaxPodsExceeded", policies_line]);
     }
 }
@@ -272,7 +273,7 @@ async fn audit_fails_if_a_chaos_kind_cannot_be_listed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn unlistable_policies_fail_closed_unless_given() {
+async fn unlistable_policies_fail_closed_even_if_others_are_given() {
     let cluster = start_cluster(&ledger_objects()).await;
     forbid(&cluster, "blastradiuspolicies");
     let ended = cluster.run(&["check", "one.yaml"]);
@@ -283,8 +284,7 @@ async fn unlistable_policies_fail_closed_unless_given() {
     );
     cluster.dir.add("policy.yaml", crate::support::shop::POLICY);
     let given = cluster.run(&["check", "one.yaml", "--policy", "policy.yaml"]);
-    assert_output(&given, 0, &["policies: production (given)"]);
-    assert_eq!(given.err, "");
+    assert_output(&given, 1, &["PolicyInvalid", "policies: unknown"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -294,7 +294,7 @@ async fn failed_list_is_retried_and_unserved_kind_is_ignored() {
     assert_output(&cluster.run(&["check", "half.yaml"]), 1, &["MaxPodsExceeded"]);
     cluster.uninstall_crd(FIREBREAK, "BlastRadiusPolicy");
     let shipped = cluster.run(&["check", "one.yaml"]);
-    assert_output(&shipped, 0, &["(built-in default, because none was given)"]);
+    assert_output(&shipped, 0, &["policies: baseline-system, baseline (built in)\n"]);
     assert_eq!(shipped.err, "");
 }
 
@@ -333,11 +333,15 @@ async fn context_flag_selects_named_or_current_context() {
     cluster.dir.add("payments/one.yaml", &pod_failure("a", "mode: one"));
     for context in [&["--context", "here"][..], &["--context=here"], &["--context"]] {
         let ended = cluster.run(&[&["check", "one.yaml"], context].concat());
-        assert_output(&ended, 0, &["policies: production"]);
+        assert_output(&ended, 0, &["production (from the cluster)"]);
     }
     let mut bare = firebreak_command(&["check", "one.yaml", "--context"]);
     let bare = bare.env("KUBECONFIG", "kubeconfig").current_dir(cluster.dir.path());
-    assert_output(&CommandOutput::from(bare.output().unwrap()), 0, &["policies: production"]);
+    assert_output(
+        &CommandOutput::from(bare.output().unwrap()),
+        0,
+        &["production (from the cluster)"],
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -10,6 +10,7 @@ pub(crate) mod commands;
 pub(crate) mod connections;
 pub(crate) mod console;
 pub(crate) mod deployers;
+mod doctor;
 mod drills;
 mod encodings;
 mod fleet;
@@ -41,3 +42,16 @@ pub(crate) mod teams;
 mod undelete;
 mod vocabulary;
 pub(crate) mod without_cluster;
+
+/// Takes the place of the built-in `baseline` and selects nothing, so that a test can judge by a narrow policy alone.
+pub(crate) const NO_BASELINE: &str = "apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata:
+  name: baseline
+  annotations: {firebreak.dev/relaxed-because: the test has a policy of its own}
+spec:
+  edition: 2027
+  protects:
+    namespaces:
+      matchExpressions: [{key: kubernetes.io/metadata.name, operator: DoesNotExist}]
+";

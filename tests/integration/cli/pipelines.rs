@@ -289,13 +289,13 @@ fn action_fetches_the_base_of_a_shallow_clone_and_reports_a_removed_database() {
     assert_output(&run_script(&clone, &fetch, &BTreeMap::new()), 0, &[]);
     let run =
         |base| run_action(&clone, &[("binary", env!("CARGO_BIN_EXE_firebreak")), ("base", base)]);
-    assert_output(&run(base.trim()), 0, &["::warning file=orders.yaml", "the commit removes it"]);
-    assert_output(&run("missing"), 0, &["The base revision could not be fetched"]);
+    assert_output(&run(base.trim()), 1, &["::error file=orders.yaml", "the commit removes it"]);
+    assert_output(&run("missing"), 2, &["The base revision could not be fetched"]);
     assert!(!run("none").out.contains("orders.yaml"));
 }
 
 #[test]
-fn action_is_the_whole_gate_under_an_edition() {
+fn action_is_the_whole_gate_with_or_without_an_edition() {
     let database = "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: orders}\nspec: {instances: 3}\n";
     let dir = TempDir::with(&[(
         "settings.yaml",
@@ -306,11 +306,13 @@ fn action_is_the_whole_gate_under_an_edition() {
     dir.add("orders.yaml", database);
     let run =
         |inputs: &[(&str, &str)]| run_action(&dir, &[inputs, &[("binary", FIREBREAK)]].concat());
-    assert_output(&run(&[("base", "HEAD")]), 0, &[]);
+    assert_output(&run(&[("base", "HEAD")]), 1, &["NoBackup"]);
+    assert_output(&run(&[("base", "missing")]), 2, &["could not be fetched"]);
+
+    // Workflows and project files of the previous release name the edition.
     assert_output(&run(&[("base", "HEAD"), ("edition", "2027")]), 1, &["NoBackup"]);
     dir.add(".firebreak.yaml", "edition: 2027\n");
     assert_output(&run(&[("base", "HEAD")]), 1, &["NoBackup"]);
-    assert_output(&run(&[("base", "missing")]), 2, &["could not be fetched"]);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! How `check` reports mistakes in policies, Exemptions and firebreak's other resources.
 
+use super::NO_BASELINE;
 use crate::support::command::TempDir;
 use crate::support::shop::{LEDGER, assert_output, kill_half};
 
@@ -103,13 +104,14 @@ fn days_and_namespace_lists_are_accepted_in_policies_only() {
     let text = policy(
         "  protects: {namespaces: [payments]}\n  limits: {maxDuration: 1d, minInterval: 1w}",
     );
-    let dir = shop_with(&[("p.yaml", &text)]);
+    let dir = shop_with(&[("p.yaml", &text), ("world/baseline.yaml", NO_BASELINE)]);
     let check = |duration: &str| {
         dir.add("long.yaml", &kill_half().replace("5m", duration));
         dir.run(&["check", "long.yaml", "world", "--policy", "p.yaml"])
     };
     let allowed = check("24h");
-    assert_eq!((allowed.code, &*allowed.err), (Some(0), ""));
+    assert_output(&allowed, 0, &[]);
+    assert!(!allowed.err.contains("p.yaml"), "{}", allowed.err);
     assert_output(&check("25h"), 1, &["DurationExceeded", "24h"]);
     assert_output(&check("1d"), 1, &["spec.duration"]);
 }
@@ -126,7 +128,8 @@ fn policy_that_selects_nothing_gets_a_warning() {
         "firebreak: warning: p.yaml:7:5: policy prod selects no namespace: none matches \
          enviroment=production; did you mean `environment`?\n"
     );
-    assert_output(&output, 0, &["no policy protects StatefulSet payments/ledger"]);
+    assert_output(&output, 1, &["policy baseline, limit maxSharePercent"]);
+    assert!(!output.out.contains("MinHealthyBreached"), "{}", output.out);
     // A namespace that is not declared may have any labels.
     dir.add("other.yaml", &LEDGER.replace("payments", "other"));
     let partial = dir.run(&["check", "world", "other.yaml", "--policy", "p.yaml"]);
@@ -146,7 +149,7 @@ fn exemption_lifts_limits_by_name_and_unknown_names_get_warnings() {
         dir.add("e.yaml", &exemption(policies, permits));
         dir.run(&["check", "half.yaml", "world", "p.yaml", "e.yaml", NOW])
     };
-    let lifted = check("[prod]", "[minHealthy, maxSharePercent]");
+    let lifted = check("[baseline, prod]", "[minHealthy, maxSharePercent, respectBudgets]");
     assert_eq!((lifted.code, &*lifted.err), (Some(0), ""));
     let expected = [
         "e.yaml:6:20: Exemption gameday names the unknown policy \"defualt\"",

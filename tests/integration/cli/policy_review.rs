@@ -41,7 +41,7 @@ fn review(dir: &TempDir, extra_args: &[&str]) -> CommandOutput {
 
 #[test]
 fn policy_path_missing_from_both_versions_is_rejected() {
-    let dir = versions(&policy("maxPods: 1"), &policy("maxPods: 2"));
+    let dir = versions(&policy("maxPods: 2"), &policy("maxPods: 1"));
     dir.add("new/more/values.yaml", "replicas: 3\n");
     let review_with_policy = |path| review(&dir, &["--policy", "policy.yaml", "--policy", path]);
     let expected = "--policy \"polices\" not found in old or new";
@@ -55,15 +55,14 @@ fn review_text_output() {
     let after = policy("maxPods: 0, minHealthy: 1, maxDuration: 2m");
     let ended = review(&versions(&before, &after), &[]);
     let expected = "\
-warning: policy production: the change relaxes the policy, or is not known to keep it as strict: it removes \
-limits.maxSharePercent, which was 25
-note: with `edition: 2027` in .firebreak.yaml, or with --edition 2027, a weakened policy fails the review
-
 chaos/one.yaml:1: PodChaos payments/kill-one is newly denied
   + MaxPodsExceeded  policy production, limit maxPods: a blast radius of 1 pod exceeds the limit \
 of 0
   + DurationExceeded  policy production, limit maxDuration: PodFailure lasts 5m, which exceeds \
 the limit of 2m
+new/policy.yaml:1: BlastRadiusPolicy production is newly allowed
+  - PolicyWeakened  policy production, limit maxSharePercent: the change relaxes the policy, or is not known to \
+keep it as strict: it removes limits.maxSharePercent, which was 25
 chaos/half.yaml:1: PodChaos payments/kill-half is denied for other reasons
   - MaxShareExceeded  policy production, limit maxSharePercent: 60% of StatefulSet \
 payments/ledger (6 of 10 pods) exceeds the limit of 25%
@@ -88,7 +87,7 @@ maxPods of policy production
 maxDuration of policy production
 
 not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
-old to new: 2 compared: 1 newly denied, 0 newly allowed, 1 with different reasons, 0 unchanged, \
+old to new: 3 compared: 1 newly denied, 1 newly allowed, 1 with different reasons, 0 unchanged, \
 2 not judged
 ";
     assert_eq!(ended.out, expected);
@@ -261,7 +260,7 @@ fn unreadable_input_fails_the_review() {
 
 #[test]
 fn unparsable_chaos_objects_are_counted() {
-    let dir = versions(&policy("maxPods: 1"), &policy("maxPods: 9"));
+    let dir = versions(&policy("maxPods: 9"), &policy("maxPods: 1"));
     dir.add("chaos/half.yaml", &kill_half().replace("mode: fixed-percent", "mode: most"));
     let expected = "2 compared: 0 newly denied, 0 newly allowed, 0 with different reasons, 2 unchanged, 1 \
      unparsable (denied by any policy)";

@@ -2,6 +2,7 @@
 
 use serde_json::{Value, json};
 
+use super::NO_BASELINE;
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::objects::{blast_radius_policy, merged, ready_pod, stateful_set_owner};
 use crate::support::shop::assert_output;
@@ -73,6 +74,7 @@ fn experiment(kind: &str) -> String {
 }
 
 /// A directory with a world, and a policy that protects the primary, the quorum and the state of every database.
+/// It applies without the baseline, so that each reason is one of the profile.
 struct Project(TempDir);
 
 impl Project {
@@ -80,12 +82,20 @@ impl Project {
         let policy = policy(&json!(["*"]), &json!({"state": "Healthy"}));
         let dir = World::new([pods, others].concat()).directory();
         dir.add("policy.yaml", &policy);
+        dir.add("baseline.yaml", NO_BASELINE);
         Self(dir)
     }
 
     fn check(&self, object: &str, extra: &[&str]) -> CommandOutput {
         self.0.add("object.yaml", object);
-        let check = ["check", "object.yaml", "--world=world.json", "--policy=policy.yaml", NOW];
+        let check = [
+            "check",
+            "object.yaml",
+            "--world=world.json",
+            "--policy=policy.yaml",
+            "--policy=baseline.yaml",
+            NOW,
+        ];
         self.0.run(&[&check[..], extra].concat())
     }
 

@@ -65,8 +65,16 @@ fn verdicts(dir: &TempDir, paths: &[String], world: &str, user: &str) -> Value {
     let command = command.args(now).args(["--as-group", "system:authenticated"]);
     let command = command.args(["--world", world]).args(paths);
     let ended = CommandOutput::from(command.current_dir(dir.path()).output().unwrap());
-    assert!(ended.code != Some(2), "{}", ended.describe());
-    ended.json()
+    let report = ended.json();
+
+    // Chaos that matches nothing in this world fails the command. Any other failure would hide verdicts.
+    for failure in report["failures"].as_array().unwrap() {
+        assert!(
+            failure["message"].as_str().unwrap().contains("its targets are unknown"),
+            "{failure}"
+        );
+    }
+    report
 }
 
 /// Returns the example directories under the repository root or under a pseudonymized copy.

@@ -38,7 +38,7 @@ fn run_report_has_the_evidence_and_says_what_was_not_measured() {
         let expected = [
             "A standby takes over within a minute",
             "example-oncall",
-            "default, default-databases",
+            "baseline",
             "pg-eu-2 (primary)",
             "Verified: pod pg-eu-2 was replaced",
             "18.6-19.1s",

@@ -42,6 +42,7 @@ pub(super) fn real_tool(name: &str) -> PathBuf {
 fn files_that_are_not_manifests_are_skipped_on_one_line() {
     let dir = TempDir::with(&[
         ("drill.yaml", &kill_one()),
+        ("ledger.yaml", LEDGER),
         ("tests/output.json", "switched to shop\n{ \"a\" : 1, \"b\" : 2 }\n"),
         ("tests/vars.yml", "timeout: 1\ntimeout: 2\n"),
         ("web/tsconfig.json", "{\n  // a kind of JSON\n  \"compilerOptions\": {}\n}\n"),
@@ -50,15 +51,19 @@ fn files_that_are_not_manifests_are_skipped_on_one_line() {
     ]);
     let ended = check(&dir, &["."]);
     let line = "skipped, not Kubernetes objects: ./tests/output.json:1, ./tests/vars.yml:1, ./web/drone.yml:1 and 2 more\n";
-    assert_output(&ended, 0, &[line, "1 read: 0 denied", "5 skipped"]);
+    assert_output(&ended, 0, &[line, "3 read: 0 denied", "5 skipped"]);
     assert_eq!(ended.err, "");
     assert_output(&check(&dir, &["tests/output.json"]), 2, &["1 unreadable"]);
 }
 
 #[test]
-fn unparsable_manifest_fails_only_if_it_looks_like_chaos() {
+fn unparsable_manifest_fails_unless_it_is_excluded() {
     let dir = TempDir::with(&[("service.yaml", SERVICE_TEMPLATE)]);
-    assert_output(&check(&dir, &["."]), 0, &["warning: not judged: ./service.yaml: 4:9: template"]);
+    assert_output(&check(&dir, &["."]), 2, &["./service.yaml: not judged: 4:9: template"]);
+
+    dir.add("ledger.yaml", LEDGER);
+    let check_others = || check(&dir, &[".", "--exclude=service.yaml"]);
+    assert_output(&check_others(), 0, &["2 read"]);
     for text in [
         kill_one().replace("mode: one", "mode: {{ mode }}"),
         kill_one().replace("apiVersion", "apiversion"),
@@ -66,7 +71,7 @@ fn unparsable_manifest_fails_only_if_it_looks_like_chaos() {
         POLICY.replace("}}", "}"),
     ] {
         dir.add("broken.yaml", &text);
-        assert_output(&check(&dir, &["."]), 2, &["./broken.yaml:", "1 unreadable"]);
+        assert_output(&check_others(), 2, &["./broken.yaml:", "1 unreadable"]);
     }
 }
 
@@ -97,11 +102,15 @@ fn ignored_and_excluded_files_are_not_read() {
         ("chaos/mine.local.yaml", &half),
         ("build/half.yaml", &half),
     ]);
-    let warning = "./build/half.yaml: it looks like chaos, but .gitignore excludes it";
-    assert_output(&check(&dir, &["."]), 0, &["3 read", warning, "2 not rendered"]);
-    assert_output(&check(&dir, &["chaos"]), 0, &["1 read"]);
+    let failure = "./build/half.yaml: not judged: it looks like chaos, but .gitignore excludes it";
+    assert_output(&check(&dir, &["."]), 2, &["3 read: 0 denied", failure, "2 not rendered"]);
+    assert_output(&check(&dir, &["chaos"]), 2, &["1 read: 0 denied", "1 not rendered"]);
     assert_output(&check(&dir, &[".", "--no-ignore"]), 1, &["5 read: 2 denied"]);
     assert_output(&check(&dir, &["build", "ledger.yaml"]), 1, &["1 denied"]);
+
+    for ignored in ["chaos/mine.local.yaml", "build/half.yaml"] {
+        fs::remove_file(dir.path().join(ignored)).unwrap();
+    }
     dir.add("tests/bad/half.yaml", &half);
     let absolute = dir.path().canonicalize().unwrap().join("tests");
     for pattern in
@@ -116,14 +125,14 @@ fn ignored_and_excluded_files_are_not_read() {
 
 #[test]
 fn symlink_loop_is_walked_once_and_broken_link_is_reported() {
-    let dir = TempDir::with(&[("a/one.yaml", &kill_one())]);
+    let dir = TempDir::with(&[("a/one.yaml", &kill_one()), ("ledger.yaml", LEDGER)]);
     let link = |target: &str, name: &str| {
         std::os::unix::fs::symlink(target, dir.path().join(name)).unwrap();
     };
     link("..", "a/loop");
     link("a", "b");
     link("nowhere", "notes");
-    assert_output(&check(&dir, &["."]), 0, &["1 read"]);
+    assert_output(&check(&dir, &["."]), 0, &["3 read"]);
     link("nowhere", "gone.yaml");
     assert_output(&check(&dir, &["."]), 2, &["./gone.yaml: ", "1 unreadable"]);
 }
@@ -138,8 +147,7 @@ fn oversized_file_is_refused_by_its_size() {
     }
     let limit = "input exceeds the size limit of 256 MiB";
     assert_output(&check(&dir, &["dump.json"]), 2, &[limit]);
-    let expected =
-        [&*format!("warning: not judged: ./dump.json: {limit}"), "./huge.yaml", "1 unreadable"];
+    let expected = [&*format!("./dump.json: not judged: {limit}"), "./huge.yaml", "2 unreadable"];
     assert_output(&check(&dir, &["."]), 2, &expected);
 }
 
@@ -208,7 +216,7 @@ fn each_overlay_is_judged_against_its_own_workloads() {
 }
 
 #[test]
-fn missing_kustomize_fails_only_if_chaos_is_not_judged() {
+fn missing_kustomize_fails_and_says_whether_chaos_was_not_judged() {
     let dir = overlays();
     let reason = "neither kustomize nor kubectl is on PATH";
     let failure = format!("dev/kustomization.yaml: contains chaos that was not judged: {reason}");
@@ -216,8 +224,8 @@ fn missing_kustomize_fails_only_if_chaos_is_not_judged() {
     assert_output(&check(&dir, &["base"]), 0, &["base/drill.yaml:1: ", " is allowed\n"]);
     dir.add("app/kustomization.yaml", "resources: [ledger.yaml]\nnamePrefix: a-\n");
     dir.add("app/ledger.yaml", LEDGER);
-    let warning = format!("warning: not judged: app/kustomization.yaml: {reason}");
-    assert_output(&check(&dir, &["app"]), 0, &[&warning, "2 read"]);
+    let failure = format!("app/kustomization.yaml: not judged: {reason}");
+    assert_output(&check(&dir, &["app"]), 2, &[&failure, "2 read"]);
 }
 
 #[test]
@@ -229,8 +237,9 @@ fn cyclic_and_flux_kustomizations_are_read() {
         ("a/one.yaml", &kill_one()),
         ("b/Kustomization", "resources: [../a]\n"),
         ("flux/kustomization.yaml", flux),
+        ("ledger.yaml", LEDGER),
     ]);
-    assert_output(&check(&dir, &["."]), 0, &["Kustomization 1", "2 read"]);
+    assert_output(&check(&dir, &["."]), 0, &["Kustomization 1", "4 read"]);
 }
 
 #[test]
@@ -293,15 +302,22 @@ fn chart_is_rendered_with_the_given_values() {
 }
 
 #[test]
-fn missing_helm_fails_only_if_chaos_is_not_judged() {
+fn missing_helm_fails_and_says_whether_chaos_was_not_judged() {
     let dir = chart();
     let failure = "chart/Chart.yaml: contains chaos that was not judged: helm is not on PATH";
     assert_output(&check(&dir, &["."]), 2, &[failure]);
     dir.add("chart/templates/drill.yaml", SERVICE_TEMPLATE);
-    let warning = "warning: not judged: ./chart/Chart.yaml: helm is not on PATH";
-    assert_output(&check(&dir, &["."]), 0, &[warning]);
+    assert_output(
+        &check(&dir, &["."]),
+        2,
+        &["./chart/Chart.yaml: not judged: helm is not on PATH"],
+    );
     dir.add("chart/templates/half.yaml", &kill_half());
-    assert_output(&check(&dir, &["chart/Chart.yaml"]), 1, &["kill-half is denied"]);
+    assert_output(
+        &check(&dir, &["chart/Chart.yaml"]),
+        2,
+        &["kill-half is denied", "1 not rendered"],
+    );
     assert_output(
         &check(&dir, &[".", "--values=none.yaml"]),
         2,
@@ -325,7 +341,7 @@ fn project_file_supplies_the_arguments_that_are_not_given() {
     ]);
     let expected = [
         "chaos/one.yaml:1: ",
-        "production (given)",
+        "production (named)",
         "1 read: 0 denied, 1 allowed (1 with warnings)",
     ];
     assert_output(&check(&dir, &[]), 0, &expected);
@@ -337,7 +353,7 @@ fn project_file_supplies_the_arguments_that_are_not_given() {
         &expected,
     );
     let arguments = ["chaos/old/half.yaml", "--policy=mild.yaml"];
-    assert_output(&check(&dir, &arguments), 1, &["6 of 10 pods", "mild (given)"]);
+    assert_output(&check(&dir, &arguments), 1, &["6 of 10 pods", "mild (named)"]);
     assert_output(&check(&dir, &["--no-project"]), 2, &["nothing to check"]);
 }
 

@@ -168,7 +168,7 @@ async fn unconfirmed_backup_promises_no_time_before_the_database() {
         1,
         &["it was created or last restored at 2026-11-01"],
     );
-    assert_output(&cluster.run_line("risks shop/db"), 0, &["fix: wait a few minutes"]);
+    assert_output(&cluster.run_line("risks shop/db"), 1, &["fix: wait a few minutes"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

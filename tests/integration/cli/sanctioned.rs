@@ -49,11 +49,12 @@ fn check_denies_an_experiment_whose_runs_would_be_denied() {
         check(&deletes(2), &["shop.yaml"]),
         denied("MaxShareExceeded spec.native.podDelete.count")
     );
-    for others in [&["shop.yaml"][..], &[]] {
-        assert_eq!(check(&fails_for("1m"), others), (Some(0), Vec::new()));
+    // Without its pods, an experiment is not judged in full, which the exit code says first.
+    for (others, if_allowed, if_denied) in [(&["shop.yaml"][..], 0, 1), (&[], 2, 2)] {
+        assert_eq!(check(&fails_for("1m"), others), (Some(if_allowed), Vec::new()));
         assert_eq!(
             check(&fails_for("2h"), others),
-            denied("DurationExceeded spec.template.spec.duration")
+            (Some(if_denied), vec!["DurationExceeded spec.template.spec.duration".to_owned()])
         );
     }
 }
@@ -61,11 +62,9 @@ fn check_denies_an_experiment_whose_runs_would_be_denied() {
 #[test]
 fn experiment_without_its_target_is_reported_as_not_fully_judged() {
     let dir = files(&deletes(2));
-    let warned = dir.run(&["check", "drill.json"]);
-    assert_eq!(warned.code, Some(0), "{}", warned.describe());
-    assert!(warned.out.contains("specify --world"), "{}", warned.out);
-    let required = dir.run(&["check", "drill.json", "--require-world"]);
-    assert_eq!(required.code, Some(2), "{}", required.describe());
+    let failed = dir.run(&["check", "drill.json"]);
+    assert_eq!(failed.code, Some(2), "{}", failed.describe());
+    assert!(failed.out.contains("specify --world"), "{}", failed.out);
     let mut protected = deletes(1);
     protected["metadata"]["namespace"] = json!("kube-system");
     assert_eq!(check(&protected, &[]).1, ["ProtectedTarget spec.targets"]);
@@ -199,7 +198,7 @@ fn documented_policy_allows_a_failover_but_not_by_eviction() {
         dir.add("drill.json", &drill.to_string());
         let inputs = ["--policy=policy.yaml", "--world=backup.json", "--now=2026-11-23T10:00:00Z"];
         let ended = dir.run(&[&["check", "drill.json", &world][..], &inputs].concat());
-        assert_eq!(ended.code, Some(0), "{}", ended.describe());
+        assert_eq!(ended.code, Some(if is_refused { 2 } else { 0 }), "{}", ended.describe());
         assert!(ended.out.contains("pg-eu-1"), "{}", ended.out);
         let warning = "it cannot run: PodDisruptionBudget databases/pg-eu-primary forbids";
         assert_eq!(ended.out.contains(warning), is_refused, "{}", ended.out);
@@ -213,8 +212,10 @@ fn missing_backup_counts_in_no_command_if_the_run_takes_one() {
         blast_radius_policy("p", &json!({"limits": {"database": {"backup": {"maxAge": "1d"}}}}));
     let target = json!({"kind": "Cluster", "name": "pg-eu", "namespace": "databases"});
     for (before, is_stale) in [("Never", true), ("IfStale", false), ("Always", false)] {
-        let dir = files(&experiment(&json!({"workload": null, "database": target,
-            "backup": {"before": before}, "native": {"podDelete": {}}})));
+        let mut drill = experiment(&json!({"workload": null, "database": target,
+            "backup": {"before": before}, "native": {"podDelete": {}}}));
+        drill["metadata"]["namespace"] = json!("databases");
+        let dir = files(&drill);
         dir.add("policy.yaml", &policy.to_string());
         let inputs = ["drill.json", &world, "--policy=policy.yaml", "--now=2027-06-01T10:00:00Z"];
         for command in [&["check"][..], &["audit"], &["exempt", "--for=1h", "--reason=x"]] {

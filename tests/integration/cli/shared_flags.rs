@@ -10,7 +10,8 @@ use super::fleet::{Fleet, postgres};
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::examples::example_objects;
 use crate::support::objects::{FIREBREAK, resource};
-use crate::support::shop::{assert_output, kill_one};
+use crate::support::shop::assert_output;
+use crate::support::source::source;
 
 const NOW: &str = "2026-11-21T10:00:00Z";
 
@@ -52,14 +53,14 @@ async fn shared_flags_work_before_the_subcommand() {
         assert_eq!(fleet.run(line, 0).out, expected, "{line}");
     }
     fleet.prints("-n nowhere databases", 2, &["namespace \"nowhere\" not found"]);
-    fleet.prints("--context us init policy -A", 0, &["shop"]);
+    fleet.prints("--context us -n shop init policy", 0, &["namespaces: [shop]"]);
     fleet.prints("--contexts eu,us databases", 0, &["us shop orders"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
 async fn bare_context_takes_no_subcommand_and_no_path() {
     let fleet = fleet().await;
-    fleet.dir.add("one.yaml", &kill_one());
+    fleet.dir.add("one.yaml", &source("examples/allowed/api-pod-kill.yaml").text);
     for (line, same) in [
         ("--context databases", "databases --context eu"),
         ("--context -A databases", "databases --context eu"),
@@ -94,7 +95,7 @@ async fn listings_print_yaml_and_more_columns() {
     for (command, code, added) in [
         ("databases".to_owned(), 0, " n1"),
         (format!("backups --now={NOW}"), 1, " postgresql "),
-        (format!("risks --now={NOW}"), 0, " FIX"),
+        (format!("risks --now={NOW}"), 1, " FIX"),
         (format!("denials --now={NOW}"), 0, " too many pods"),
         ("status".to_owned(), 0, " a remark"),
     ] {

@@ -51,7 +51,7 @@ fn check_shows_how_far_each_database_climbs() {
         &["-replica-loss-", "-failover-", "primary at risk", "-partition-"],
     );
     let misspelled = suite(&json!({"selector": {"engines": ["postgres"]}}));
-    assert_has(&check(&misspelled, &spares_primaries()), 0, &["it selects no database"]);
+    assert_has(&check(&misspelled, &spares_primaries()), 2, &["it selects no database"]);
 }
 
 #[test]
@@ -292,7 +292,7 @@ fn suite_of_the_guide_is_valid() {
     let example = blocks.find(|block| block.contains("kind: ExperimentSuite")).unwrap();
     assert_has(
         &TempDir::with(&[("suite.yaml", example)]).run(&["check", "suite.yaml"]),
-        0,
+        2,
         &["ExperimentSuite monthly could not be judged", "it selects no database", "0 denied"],
     );
 }

@@ -1,5 +1,6 @@
 //! Isolation of teams, and Exemptions that cover one experiment and target.
 
+use super::NO_BASELINE;
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::shop::assert_output;
 
@@ -56,14 +57,15 @@ fn foreign_backup_and_restore_count_only_if_trusted() {
         (ISOLATE, &namespace("team-b"), true),
         (ISOLATE, &namespace("team-a"), false),
     ] {
-        let backed_up = [world, BACKUP, &policy(fields, "backup: {maxAge: 24h}")];
+        let backed_up = [world, NO_BASELINE, BACKUP, &policy(fields, "backup: {maxAge: 24h}")];
         assert_output(
             &run(CHECK, KILL, &backed_up),
             i32::from(!counts),
             &[if counts { "" } else { "BackupUnknown" }],
         );
         assert_output(&run(&["backups"], "", &backed_up), i32::from(!counts), &["kv"]);
-        let restored = run(CHECK, KILL, &[world, RESTORE, &policy(fields, "state: Healthy")]);
+        let restored =
+            run(CHECK, KILL, &[world, NO_BASELINE, RESTORE, &policy(fields, "state: Healthy")]);
         assert_output(&restored, i32::from(counts), &[if counts { "is restoring it" } else { "" }]);
     }
 }
@@ -102,7 +104,8 @@ fn labelled_job_cannot_reserve_the_database_of_another_team() {
         ("enforcement: Audit, teams: {isolate: true, enforcement: Deny}", "team-a", true),
         ("teams: {isolate: true, enforcement: Audit}", "team-a", false),
     ] {
-        let output = run(CHECK, &job, &[WORLD, &rbac("pods", bound_in), &policy(fields, "")]);
+        let output =
+            run(CHECK, &job, &[WORLD, NO_BASELINE, &rbac("pods", bound_in), &policy(fields, "")]);
         assert_output(
             &output,
             i32::from(is_denied),

@@ -116,17 +116,18 @@ fn intensity_is_limited_without_pods() {
 }
 
 #[test]
-fn missing_pods_are_a_warning_unless_a_world_is_required() {
+fn missing_pods_fail_with_or_without_require_world() {
     let object = chaos(&json!({}));
-    let warned = check(&object, None, &[]);
-    assert_eq!(warned.code, Some(0), "{}", warned.describe());
-    assert!(warned.out.contains("specify --world or --context"), "{}", warned.out);
-    assert!(warned.out.contains("1 could not be judged without pods"), "{}", warned.out);
-    let failed = check(&object, None, &["--require-world"]);
-    assert_eq!(failed.code, Some(2), "{}", failed.describe());
-    let complete = check(&object, None, &["web.yaml", "--require-world"]);
-    assert_eq!(complete.code, Some(0), "{}", complete.describe());
-    assert!(!complete.out.contains("--world"), "{}", complete.out);
+    for flags in [&[][..], &["--require-world"]] {
+        let failed = check(&object, None, flags);
+        assert_eq!(failed.code, Some(2), "{}", failed.describe());
+        assert!(failed.out.contains("specify --world or --context"), "{}", failed.out);
+        assert!(failed.out.contains("1 could not be judged without pods"), "{}", failed.out);
+
+        let complete = check(&object, None, &[&["web.yaml"], flags].concat());
+        assert_eq!(complete.code, Some(0), "{}", complete.describe());
+        assert!(!complete.out.contains("--world"), "{}", complete.out);
+    }
 }
 
 #[test]
@@ -143,13 +144,13 @@ fn audit_mode_counts_what_it_would_deny() {
 }
 
 #[test]
-fn project_file_can_require_a_world() {
+fn project_file_cannot_make_missing_pods_pass() {
     let object = chaos(&json!({})).to_string();
-    for (required, code) in [("false", 0), ("true", 2)] {
+    for required in [false, true] {
         let project = format!("requireWorld: {required}");
         let dir = TempDir::with(&[("chaos.json", &object), (".firebreak.yaml", &project)]);
         let ended = dir.run(&["check"]);
-        assert_eq!(ended.code, Some(code), "{}", ended.describe());
+        assert_eq!(ended.code, Some(2), "{}", ended.describe());
         assert!(ended.out.contains("specify --world"), "{}", ended.describe());
     }
 }

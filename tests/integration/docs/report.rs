@@ -103,7 +103,10 @@ fn reports(subcommand: &str) -> Vec<Value> {
     let mut examples =
         [&subcommand[..], &["examples", "--world", "examples/world"], &json].concat();
     if subcommand.contains(&"--backup") {
-        examples.extend(["--policy", "policies"]);
+        examples.extend([
+            "--policy=policies/backup-defaults.yaml",
+            "--policy=policies/backup-defaults-all.yaml",
+        ]);
     }
     let examples = firebreak_command(&examples).current_dir(root()).output().unwrap();
     let shop = shop();

@@ -4,12 +4,13 @@
 use std::collections::BTreeSet;
 
 use crate::support::command::{CommandOutput, firebreak_command};
+use crate::support::shop::assert_output;
 use crate::support::source::root;
 use crate::support::topology::NOW;
 
 const CHECK: &str = "check chaos.yaml --world=world.yaml --policy=policy.yaml";
 const CHECK_BY_DEFAULT: &str = "check chaos.yaml --world=world.yaml";
-const RISKS: &str = "risks --all --world=world.yaml";
+const RISKS: &str = "risks --all --world=world.yaml --fail-on=never";
 const LOSE_ZONE: &str = "risks --world=world.yaml --lose=zone/eu-a";
 
 /// The directory, the arguments, the exit code, and a text that the output has. After `!`, it lacks it.
@@ -67,4 +68,16 @@ fn every_case_gets_its_answer() {
     let found: BTreeSet<String> =
         entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     assert_eq!(found, CASES.iter().map(|(name, ..)| (*name).to_owned()).collect());
+}
+
+#[test]
+fn high_risk_fails_unless_the_command_only_reports() {
+    let case = root().join("tests/data/risks/database-in-a-release-is-missed");
+    let run = |flags: &[&str]| {
+        let mut command = firebreak_command(&["risks", "release.yaml", NOW]);
+        CommandOutput::from(command.args(flags).current_dir(&case).output().unwrap())
+    };
+
+    assert_output(&run(&[]), 1, &["shop/orders", "NoBackup"]);
+    assert_output(&run(&["--fail-on", "never"]), 0, &["shop/orders", "NoBackup"]);
 }

@@ -22,10 +22,12 @@ use tokio::sync::{Notify, Semaphore, watch};
 use tokio::time::timeout;
 
 use crate::cluster::metrics::metric_value;
+use crate::server::webhook::record::denied_review;
 use crate::support::command::{TempDir, firebreak_command};
 use crate::support::fake_api::kubeconfig;
 use crate::support::objects::{blast_radius_policy, namespace, resource};
 use crate::support::read_only::write_discarding_api;
+use crate::support::shop::assert_output;
 use crate::support::tls_client::{CertAndKey, TestCa, TlsClient};
 use crate::support::world::World;
 
@@ -563,4 +565,42 @@ async fn deletion_of_a_member_that_the_cache_lacks_must_be_retried() {
         assert!(result.is_ok(), "{expected}: {body}");
         api.put(pod(0));
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn server_without_a_stored_policy_denies_by_the_baseline_and_its_recording_replays() {
+    let api = write_discarding_api(&World::example());
+    api.install_crd("firebreak.dev/v1alpha1", "BlastRadiusPolicy");
+    let config = kubeconfig(&api.listen().await).to_string();
+
+    let ca = TestCa::new("test");
+    let dir = cert_dir(&ca.issue("localhost"));
+    let server = ServerProcess::with_kubeconfig(&dir, &config, &["--record=reviews"]);
+    let [webhook, ops] = server.addresses;
+    let ready = async {
+        while !probe(ops, "/readyz").await.starts_with("HTTP/1.1 200 ") {
+            tokio::time::sleep(SHORT_TIMEOUT).await;
+        }
+    };
+    timeout(LONG_TIMEOUT, ready).await.expect("the server becomes ready");
+
+    let caller = TlsClient::trusting(&ca.pem());
+    let (_, body) = caller.post(webhook, "/validate", denied_review().to_string()).await.unwrap();
+    for expected in ["\"allowed\":false", "QuorumLost", "baseline"] {
+        assert!(body.contains(expected), "{expected}: {body}");
+    }
+
+    // The recording is written after the response.
+    let is_recorded = || {
+        let mut files = std::fs::read_dir(dir.path().join("reviews")).into_iter().flatten();
+        files.any(|file| file.unwrap().path().extension().is_some_and(|ending| ending == "json"))
+    };
+    let recorded = async {
+        while !is_recorded() {
+            tokio::time::sleep(SHORT_TIMEOUT).await;
+        }
+    };
+    timeout(LONG_TIMEOUT, recorded).await.expect("the review is recorded");
+
+    assert_output(&dir.run(&["replay", "reviews"]), 0, &["1 recorded: 1 unchanged, 0 changed\n"]);
 }

@@ -42,8 +42,8 @@ metadata: {name: november}
 spec:
   reason: the drill of this quarter
   approvedBy: dba
-  policies: [production, trial]
-  permits: [BudgetExceeded, MaxPodsExceeded, MaxShareExceeded]
+  policies: [baseline, production, trial]
+  permits: [BudgetExceeded, MaxPodsExceeded, MaxShareExceeded, MinHealthyBreached]
   objects: {names: [drill]}
   from: 2026-11-21T09:00:00Z
   until: 2026-11-21T17:00:00Z
@@ -371,7 +371,7 @@ fn markdown_has_a_row_and_details_for_each_object() {
     assert_eq!(decisions, expected);
     // One for each row, and one for the policies.
     assert_eq!(comment.blocks.len(), rows.len() + 1);
-    let lifted = "BudgetExceeded, MaxShareExceeded, MaxPodsExceeded (lifted by november)";
+    let lifted = "MinHealthyBreached, BudgetExceeded, MaxShareExceeded, MaxPodsExceeded (lifted by november)";
     assert_eq!(rows[4][3], lifted);
 }
 
@@ -494,7 +494,8 @@ fn names_over_the_github_limit_cannot_inject_commands() {
         ("policies/production.yaml", POLICY),
     ]);
     let (commands, others) = annotations(&check(&dir, "github", &[]).out);
-    assert_eq!((commands.len(), others), (11, 70));
+    // Each of the 40 objects has five findings, of which ten in all are annotations.
+    assert_eq!((commands.len(), others), (11, 190));
 }
 
 #[test]

@@ -19,7 +19,9 @@ use firebreak::guard::policy::Reason;
 use serde_json::{Value, json};
 
 use crate::support::fake_api::{Action, FakeApi, Hook, LiveCluster, Reply, Request};
-use crate::support::objects::{FIREBREAK, blast_radius_policy, namespace, ready_pod, resource};
+use crate::support::objects::{
+    FIREBREAK, blast_radius_policy, merged, namespace, ready_pod, resource, stateful_set_owner,
+};
 use crate::support::read_only::read_only_api;
 use crate::support::world::World;
 use log::LogCapture;
@@ -698,6 +700,16 @@ async fn watches_follow_crd_installation_and_removal() {
     assert_eq!(watch.not_ready_reason(), None);
 }
 
+/// Returns an API server with two pods of one workload, so that the built-in policies allow [`pod_kill`].
+fn with_replicas() -> FakeApi {
+    let fake = with_pods(2);
+    let owned = json!({"metadata": {"ownerReferences": stateful_set_owner("pg")}});
+    for name in ["pg-0", "pg-1"] {
+        fake.put(merged(pod(name), &owned));
+    }
+    fake
+}
+
 fn pod_kill() -> Object {
     let value = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill", "namespace": "db"},
@@ -720,9 +732,9 @@ fn decision(watch: &Watch) -> Decision {
 
 #[tokio::test(start_paused = true)]
 async fn stale_cache_denies_even_without_a_denying_policy() {
-    let fake = with_pods(1);
+    let fake = with_replicas();
     let watch = start_watch(&fake);
-    for scenario in ["no policy", "a policy that denies nothing"] {
+    for scenario in ["no stored policy", "a policy that denies nothing"] {
         wait_until_ready(&watch).await;
         assert_eq!(decision(&watch), Decision::Allow, "{scenario}");
         fake.set_down(true);
@@ -735,13 +747,15 @@ async fn stale_cache_denies_even_without_a_denying_policy() {
         wait_until_ready(&watch).await;
         let audit = json!({"enforcement": "Audit", "limits": {"maxPods": 0}});
         fake.put(blast_radius_policy("audit", &audit));
-        wait_until("seen", || !view(&watch).policies.is_empty()).await;
+        let is_seen =
+            || view(&watch).policies.policies().iter().any(|policy| policy.name == "audit");
+        wait_until("seen", is_seen).await;
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn invalid_policy_denies_everything_until_it_is_fixed() {
-    let fake = with_pods(2);
+    let fake = with_replicas();
     let watch = start_watch(&fake);
     assert_eq!(decision(&watch), Decision::Deny, "before the initial list");
     wait_until_ready(&watch).await;
@@ -761,7 +775,7 @@ async fn invalid_policy_denies_everything_until_it_is_fixed() {
 
 /// Returns a cluster with a policy that denies all chaos.
 fn with_strict_policy() -> FakeApi {
-    let fake = with_pods(2);
+    let fake = with_replicas();
     let strict = json!({"limits": {"maxPods": 0}});
     fake.put(blast_radius_policy("strict", &strict));
     fake

@@ -43,7 +43,12 @@ fn run_check(dir: &str) -> BTreeMap<String, Outcome> {
     let arguments = [&arguments[..], &user_flags, &format].concat();
     let output = firebreak_command(&arguments).current_dir(root()).output().unwrap();
     let report = CommandOutput::from(output).json();
-    assert_eq!(report["failures"], serde_json::json!([]));
+
+    // Chaos that matches nothing in the world fails the command, and still has a verdict.
+    for failure in report["failures"].as_array().unwrap() {
+        assert!(text(&failure["message"]).contains("its targets are unknown"), "{failure}");
+    }
+
     let results = report["results"].as_array().unwrap().iter();
     results.map(|result| (text(&result["source"]["file"]), cli_outcome(result))).collect()
 }

@@ -61,7 +61,7 @@ fn malformed_object_gets_a_deterministic_verdict() {
 #[test]
 fn request_without_an_object_passes() {
     let inventory = world();
-    let policies = policies("default");
+    let policies = policies("baseline");
     for mut request in requests() {
         request.object = None;
         request.old_object = None;
@@ -74,7 +74,7 @@ fn request_without_an_object_passes() {
 #[test]
 fn malformed_status_gets_a_verdict() {
     let inventory = world();
-    let policies = policies("default");
+    let policies = policies("baseline");
     for request in requests() {
         for oddity in odd_values() {
             let mut request = request.clone();

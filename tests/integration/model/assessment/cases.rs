@@ -2,6 +2,7 @@
 
 use regex::Regex;
 
+use crate::cli::NO_BASELINE;
 use crate::support::command::{CommandOutput, TempDir};
 use crate::support::source::{source, sources};
 
@@ -46,6 +47,12 @@ fn run_table(group: &str) {
         for file in sources(&path) {
             directory.add(&file.path[path.len() + 1..], &file.text);
         }
+
+        // The baseline asks for a confirmation of every deletion, which would hide whether a backup counts.
+        if arguments.contains("no-baseline.yaml") {
+            directory.add("no-baseline.yaml", NO_BASELINE);
+        }
+
         let output = directory.run(&arguments.split(' ').collect::<Vec<_>>());
         for expectation in expectations.split(" ; ") {
             assert!(

@@ -6,6 +6,10 @@ use firebreak::guard::ledger::Ledger;
 use serde_json::Value;
 
 use super::{lost, read_json, run};
+use crate::cli::NO_BASELINE;
+use crate::support::command::TempDir;
+use crate::support::shop::assert_output;
+use crate::support::source::source;
 
 const BASELINES: &str = "tests/data/released";
 
@@ -15,6 +19,11 @@ const STORED: &str = "tests/data/released/6695b20/stored";
 pub(super) const VERDICTS_OF_0_1: &str = "tests/data/released/6695b20/stored/report.json";
 pub(super) const REPORTS_OF_0_3: &str = "tests/data/released/61910003/stored/read.json";
 pub(super) const DELETIONS_OF_0_4: &str = "tests/data/released/299a4912/stored/deleted.json";
+
+/// Returns a directory to pass as a policy. These releases had no baseline that applied beside stored policies.
+fn without_baseline() -> TempDir {
+    TempDir::with(&[("baseline.yaml", NO_BASELINE)])
+}
 
 #[test]
 fn stored_open_run_keeps_its_targets_and_ledger_its_reservations() {
@@ -36,12 +45,29 @@ fn stored_recording_replays_as_changed_under_another_policy() {
 }
 
 #[test]
-fn stored_snapshot_and_recordings_give_the_same_verdicts() {
-    let replayed = run(&["replay", &format!("{STORED}/recordings")]);
-    assert_eq!(replayed.code, Some(0), "{}", replayed.describe());
+fn stored_recording_replays_without_the_built_in_policies() {
+    let recordings = format!("{STORED}/recordings");
+    assert_output(&run(&["replay", &recordings]), 0, &["1 recorded: 1 unchanged, 0 changed"]);
+
+    // They would have shown in its denial.
+    let replayed = run(&["replay", &recordings, "--policy=policies/baseline.yaml"]);
+    assert_output(&replayed, 1, &["policy baseline", "1 changed"]);
+}
+
+#[test]
+fn stored_snapshot_gives_the_same_verdicts() {
     let [chaos, world] = ["chaos.yaml", "snapshot.yaml"].map(|it| format!("{STORED}/{it}"));
-    let checked =
-        run(&["check", &chaos, "--world", &world, "--format=json", "--now=2026-12-26T12:00:00Z"]);
+    let policies = without_baseline();
+    let policy = format!("--policy={}", policies.path().display());
+    let checked = run(&[
+        "check",
+        &chaos,
+        "--world",
+        &world,
+        &policy,
+        "--format=json",
+        "--now=2026-12-26T12:00:00Z",
+    ]);
     let verdicts = |report: &Value| {
         let results = report["results"].as_array().unwrap().iter();
         let reasons = |it: &Value| {
@@ -54,7 +80,7 @@ fn stored_snapshot_and_recordings_give_the_same_verdicts() {
     assert_eq!(verdicts(&checked.json()), recorded);
     // This project file has every key, and names the same files.
     let project = format!("--project={BASELINES}/f56bf154/stored/project.yaml");
-    let checked = run(&["check", &project, "--format=json", "--now=2026-12-26T12:00:00Z"]);
+    let checked = run(&["check", &project, &policy, "--format=json", "--now=2026-12-26T12:00:00Z"]);
     assert_eq!(verdicts(&checked.json()), recorded);
 }
 
@@ -88,7 +114,18 @@ fn stored_deletion_records_confirmations_and_consent_are_read_as_before() {
     let deleted = report(&["backups", "--deleted", "--world", &file("history.yaml")]);
     assert_eq!(lost(&read_json(DELETIONS_OF_0_4), &deleted), [""; 0]);
 
-    let checked = report(&["check", &file("requests.yaml"), "--world", &file("world.yaml")]);
+    // A confirmation now lapses, so one of which that release recorded no time must be given again.
+    let requests = file("requests.yaml");
+    let as_stored = report(&["check", &requests, "--world", &file("world.yaml")]);
+    let message = as_stored["results"][0]["violations"][0]["message"].as_str().unwrap();
+    assert!(message.contains("the confirmation has no time"), "{message}");
+
+    let confirmation = "    firebreak.dev/confirm-deletion: orders\n";
+    let with_time =
+        format!("{confirmation}    firebreak.dev/deletion-confirmed-at: '2026-12-31T23:00:00Z'\n");
+    let world = without_baseline();
+    world.add("world.yaml", &source(&file("world.yaml")).text.replace(confirmation, &with_time));
+    let checked = report(&["check", &requests, "--world", &world.path().display().to_string()]);
     let results = checked["results"].as_array().unwrap().iter();
     let reasons: Vec<_> =
         results.map(|result| result["violations"][0]["reason"].as_str()).collect();

@@ -97,6 +97,14 @@ async fn status_shows_the_open_runs_and_the_stop_as_before() {
 }
 
 /// The recorded specs have every default, so a value that an edition or a default overwrites differs.
+/// What changes in a policy without an edition that left these fields out, as `docs/upgrading.md` says.
+const NEW_DEFAULTS: [&str; 4] = [
+    r#"/spec/drains/judgeAs was "Chaos", and is missing"#,
+    "/spec/drains/judgeAutoscalers was false, and is missing",
+    r#"/spec/drains/whenStuck was "Warn", and is missing"#,
+    r#"/spec/onBreach was "Report", and is "Abort""#,
+];
+
 #[test]
 fn policies_and_exemptions_have_the_same_effective_specs() {
     let world = format!("--world={STORED}/cluster.json");
@@ -111,7 +119,8 @@ fn policies_and_exemptions_have_the_same_effective_specs() {
         let is_same =
             |shown: &&Value| shown["name"] == policy["name"] && shown["from"] != "builtIn";
         let shown = today.iter().find(is_same).unwrap();
-        assert_eq!(lost(policy, shown), [""; 0], "{}", policy["name"]);
+        let expected = if policy["name"] == "rules" { &NEW_DEFAULTS[..] } else { &[] };
+        assert_eq!(lost(policy, shown), expected, "{}", policy["name"]);
     }
 }
 

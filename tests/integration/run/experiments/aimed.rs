@@ -310,7 +310,7 @@ fn experiment_whose_premise_is_false_is_not_printed() {
 fn mistaken_names_in_an_experiment_are_reported() {
     let project = Project::new();
     let kill = project.aim("orders", "C04", TODAY).out.replace("- postgres\n", "- server\n");
-    assert_output(&project.check(&kill), 0, &["has none of the containers"]);
+    assert_output(&project.check(&kill), 2, &["has none of the containers"]);
     let stress =
         project.aim("orders", "C06", TODAY).out.replace("evidenceProbe: un", "evidenceProbe: ");
     assert!(

@@ -314,7 +314,7 @@ fn replay_fails_if_no_review_can_be_replayed() {
 }
 
 /// Returns a review that kills every member of a database.
-fn denied_review() -> Value {
+pub(crate) fn denied_review() -> Value {
     let object = json!({"apiVersion": "chaos-mesh.org/v1alpha1", "kind": "PodChaos",
         "metadata": {"name": "kill-all", "namespace": "percona"},
         "spec": {"action": "pod-kill", "mode": "all",
