@@ -269,7 +269,7 @@ async fn replay_with_other_policies_reports_differences() {
     let dir = TempDir::with(&[(
         "policy.yaml",
         "apiVersion: firebreak.dev/v1alpha1\n\
-        kind: BlastRadiusPolicy\nmetadata: {name: lax}\nspec: {enforcement: Audit, limits: {maxPods: 9}}\n",
+        kind: BlastRadiusPolicy\nmetadata: {name: baseline}\nspec: {enforcement: Audit, limits: {maxPods: 9}}\n",
     )]);
     let review = denied_review();
     send_and_record(
