@@ -152,6 +152,8 @@ impl TestCluster {
         count: usize,
         settings: &ReplicaSettings<'_>,
     ) -> Replicas {
+        self.narrow_baseline();
+
         let flags = self.replica_flags(settings);
         let name = |index: usize| format!("firebreak-{index}");
         let start = |index: usize| Replica::start(name(index), self.dir(), &flags, settings.script);
@@ -160,6 +162,20 @@ impl TestCluster {
         replicas.balancer.set_backends(backends.collect());
         replicas.wait_ready();
         replicas
+    }
+
+    /// Replaces the built-in policy with one for an unused namespace, so that a test meets only its own limits.
+    ///
+    /// A test of an installation keeps the built-in policy: its webhook is registered already, and rejects every policy
+    /// until a replica runs. So does a test that has stored a `baseline` of its own.
+    fn narrow_baseline(&self) {
+        let policy = json!({
+            "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"},
+            "spec": {"edition": 2027, "protects": {"namespaces": ["unused"]}},
+        });
+        let file = self.write_file("narrow-baseline.json", &policy.to_string());
+        let file = file.to_str().expect("the path should be UTF-8");
+        self.kubectl(&["create", "--save-config", "--filename", file]).run_once();
     }
 
     /// Deletes the certificate Secret and the Lease that a leader leaves behind.

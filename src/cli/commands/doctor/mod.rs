@@ -68,7 +68,11 @@ impl DoctorArgs {
         let observed = observe::observe(&self.live, self.namespace.as_deref())?;
         let findings = match &self.rollback_to {
             Some(release) => rollback::check(&observed.stored, release),
-            None if self.upgrade => upgrade::check(&observed),
+            None if self.upgrade => {
+                let mut findings = upgrade::check_authors(&observed, &self.live)?;
+                findings.extend(upgrade::check(&observed));
+                findings
+            }
             None => diagnose(&observed),
         };
         let is_diagnosis = self.rollback_to.is_none() && !self.upgrade;

@@ -6,14 +6,18 @@ use super::coverage::VIEWER;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
 use crate::admit::audit::{AuditContext, select_chaos};
+use crate::admit::view::View;
 use crate::admit::{Context, account, admit};
 use crate::api::history::intervention::Area;
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
+use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::watch;
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, Inventory};
+use crate::server::controller::run::author::unauthorized_experiments;
 
 const WATCH_FIRST: &str = "to only watch at first, run `firebreak init policy --audit | kubectl apply --filename -` before the upgrade";
 
@@ -33,6 +37,39 @@ pub(super) fn check(observed: &Observation) -> Vec<Finding> {
     findings.extend(denied_evictions(observed, &inventory, &policies));
     findings.extend(guarded_databases(&inventory, &policies));
     findings
+}
+
+/// Lists the experiments that would no longer run, because their authors may not do what they ask for.
+pub(super) fn check_authors(
+    observed: &Observation,
+    live: &LiveClusterArgs,
+) -> anyhow::Result<Vec<Finding>> {
+    if !observed.experiments.as_ref().is_ok_and(|experiments| !experiments.is_empty()) {
+        return Ok(Vec::new());
+    }
+
+    let view = View {
+        inventory: observed.cluster.inventory().into(),
+        policies: watch::policies(&observed.cluster).into(),
+    };
+    let unauthorized = live.with_client(async |client| {
+        let client = DynamicClient::new(client);
+        Box::pin(unauthorized_experiments(&client, &view, observed.now)).await
+    })?;
+
+    let unauthorized = match unauthorized {
+        Ok(unauthorized) => unauthorized,
+        Err(error) => {
+            let message = "it is unknown whether the authors of the experiments may run them";
+            let permission = "list experiments and suites, and create SubjectAccessReviews";
+            return Ok(vec![Check::Upgrade.not_verified(message, &error.to_string(), permission)]);
+        }
+    };
+    let describe = |(experiment, reason): (ObjectRef, String)| {
+        let message = format!("the runs of {experiment} would be skipped");
+        Check::Upgrade.finding(Status::Problem, message).fix(reason)
+    };
+    Ok(unauthorized.into_iter().map(describe).collect())
 }
 
 fn denials(verdict: &Verdict) -> Vec<String> {

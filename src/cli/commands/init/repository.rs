@@ -59,6 +59,10 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
         settings.join("` and `")
     );
 
+    if !settings.is_empty() {
+        ensure_rewritable(&text).with_context(|| file.display().to_string())?;
+    }
+
     if let Some(own) = own_policies {
         writeln!(
             out,
@@ -77,7 +81,6 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
     if settings.is_empty() {
         writeln!(out, "Left {} as it is.", file.display())?;
     } else {
-        ensure_rewritable(&text).with_context(|| file.display().to_string())?;
         // The whole file is written, because UTF-8 cannot be appended to UTF-16.
         fs::write(&file, extended_text)
             .with_context(|| format!("failed to write {}", file.display()))?;

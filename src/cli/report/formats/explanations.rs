@@ -16,7 +16,7 @@ const OTHER_REASONS: [(&str, &str, &str); 11] = [
         "guides/ci.md#repositories",
         "A manifest, kustomization or chart could not be read or rendered, so it was not \
          judged.\n\n*Why:* it may contain chaos, or a database that other verdicts depend on. \
-         *Fix:* follow the message. `--require-rendered` makes this a failure.",
+         *Fix:* follow the message. With `--base`, it fails the check only if the change touches it.",
     ),
     (
         "InputUnreadable",

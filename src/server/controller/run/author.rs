@@ -75,7 +75,6 @@ impl Scheduler {
 
 /// Returns the stored experiments whose runs are skipped because of their authors or for lack of consent, each with the
 /// reason and its remedy. The client must be allowed to list experiments and suites, and to create SubjectAccessReviews.
-#[allow(dead_code, reason = "the command that precedes an upgrade will call it")]
 pub(crate) async fn unauthorized_experiments(
     client: &DynamicClient,
     view: &View,
