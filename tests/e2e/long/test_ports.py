@@ -68,6 +68,7 @@ def test_ordinary_pod_reaches_neither_port(node: Node, firebreak: Firebreak, enf
         assert (container["ready"], container["restartCount"]) == (True, 0)
 
     findings = firebreak.command("doctor", "--verbose").stdout
-    assert "both ports refuse ordinary pods" in findings and "the metrics are scraped" in findings, findings
+    assert "both ports refuse ordinary pods" in findings, findings
+    assert "the metrics are scraped" in findings, findings
     network = "enforced" if enforced else "ignored"
     results.add(f"A new pod, NetworkPolicies {network}", "both ports refuse ordinary pods", "6 requests, no response")
