@@ -386,7 +386,7 @@ mod tests {
         let router = Router::new().route("/unread", post(unread)).route("/read", post(read));
         let (client_io, server_io) = tokio::io::duplex(1 << 16);
         tokio::spawn(async move {
-            serve_http(server_io, HttpVersion::Http2, router, None, &context).await
+            serve_http(server_io, HttpVersion::Http2, router, None, &context).await;
         });
         let client = handshake(TokioExecutor::new(), TokioIo::new(client_io));
         let (mut sender, connection) = client.await.unwrap();

@@ -252,7 +252,7 @@ impl Comparison<'_> {
             }
             Some(verdict)
         };
-        Vec::from_iter(judge().map(|verdict| self.pruned(verdict, removal, old.deployer.as_ref())))
+        Vec::from_iter(judge().map(|verdict| Self::pruned(verdict, removal, old.deployer.as_ref())))
     }
 
     /// Judges the removal of a release whose chart is not in the repository.
@@ -301,7 +301,7 @@ impl Comparison<'_> {
                 self.judge(&request(Operation::Delete, object, None, Some(release)), cluster)
             })
             .map(|verdict| {
-                self.pruned(
+                Self::pruned(
                     verdict,
                     &Removal { subject: release.to_string(), ..removal.clone() },
                     Some(release),
@@ -311,12 +311,7 @@ impl Comparison<'_> {
     }
 
     /// Adapts the verdict on a deletion to what the deployer does.
-    fn pruned(
-        &self,
-        mut verdict: Verdict,
-        removal: &Removal,
-        deployer: Option<&Deployer>,
-    ) -> Verdict {
+    fn pruned(mut verdict: Verdict, removal: &Removal, deployer: Option<&Deployer>) -> Verdict {
         if removal.pruning == Pruning::Never {
             verdict.set_violations(Vec::new());
             return Verdict {

@@ -65,7 +65,7 @@ impl Gate<'_> {
             return None;
         }
         let reasons = short_list(verdict.enforced(Enforcement::Deny).map(Violation::reason_name));
-        Some(self.self_allowed(
+        Some(Self::self_allowed(
             format!(
                 "the policies of {} deny it for {reasons}, and only those of this change allow it",
                 self.base.checkout.name
@@ -87,7 +87,7 @@ impl Gate<'_> {
         let mut denials = verdict.enforced(Enforcement::Deny);
         let denial =
             denials.find(|denial| denial.group.is_some() && !denial.reason.needs_no_policy())?;
-        Some(self.self_allowed(
+        Some(Self::self_allowed(
             format!(
                 "as {} has the cluster, it is denied for {}: {}; only this change's edits of workloads, labels or the snapshot allow it",
                 self.base.checkout.name,
@@ -98,7 +98,7 @@ impl Gate<'_> {
         ))
     }
 
-    fn self_allowed(&self, message: String, remedy: &str) -> Violation {
+    fn self_allowed(message: String, remedy: &str) -> Violation {
         Violation {
             message,
             remedy: remedy.to_owned(),

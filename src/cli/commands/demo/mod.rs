@@ -93,7 +93,7 @@ impl DemoArgs {
         } else {
             shop::objects()?
         };
-        let routes = handlers::validate_router(Arc::new(validating_webhook(&objects)?));
+        let routes = handlers::validate_router(Arc::new(validating_webhook(&objects)));
         let routes = routes.merge(mutate_router(Arc::new(mutating_webhook()?)));
         let serving = tokio::spawn(webhook.serve(routes, phases, SHUTDOWN_GRACE_PERIOD));
         let client = Client::new(&certificate.authority)?;
@@ -128,13 +128,13 @@ fn denied_example() -> anyhow::Result<Value> {
     Ok(examples()?.into_iter().find(is_denied).context("no example expects a denial")?.review)
 }
 
-fn validating_webhook(objects: &[Object]) -> anyhow::Result<ValidatingWebhook> {
+fn validating_webhook(objects: &[Object]) -> ValidatingWebhook {
     let policies = PolicySet::built_in().clone();
     let view = View {
         inventory: Inventory::from_objects(objects, Origin::Recorded).into(),
         policies: policies.into(),
     };
-    Ok(ValidatingWebhook::new(Arc::new(view), Arc::new(now)))
+    ValidatingWebhook::new(Arc::new(view), Arc::new(now))
 }
 
 async fn send_all(out: &mut dyn Write, client: &Client, url: &str) -> anyhow::Result<Outcome> {

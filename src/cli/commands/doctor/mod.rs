@@ -81,7 +81,7 @@ impl DoctorArgs {
         report.add_flags(&ClusterFlags::of(&self.live));
         match self.format {
             Format::Text => {
-                write!(out, "{}", sanitize_text(&report.text(self.verbose || !is_diagnosis)))?
+                write!(out, "{}", sanitize_text(&report.text(self.verbose || !is_diagnosis)))?;
             }
             Format::Json => crate::cli::report::write(out, &report)?,
         }

@@ -111,7 +111,7 @@ fn may_scrape(namespace: &str, cluster: &ClusterCache) -> bool {
 /// Explains a replica that gave no report, unless the check of the webhook says all there is to say.
 fn explain_silence(dry_run: &DryRun) -> Option<Finding> {
     match dry_run {
-        DryRun::Denied | DryRun::DeniedWithoutPing => Some(
+        DryRun::Denied | DryRun::DeniedByEarlierRelease => Some(
             Check::Ports
                 .finding(Status::Warning, "the server is of a release whose ports are open to every pod")
                 .fix("upgrade it; see docs/upgrading.md"),

@@ -86,14 +86,19 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
             .with_context(|| format!("failed to write {}", file.display()))?;
         writeln!(out, "Wrote `{}` to {}.", settings.join("` and `"), file.display())?;
     }
+
+    write_next_steps(dir, out)?;
+    Ok(Outcome::Fine)
+}
+
+fn write_next_steps(dir: &Path, out: &mut dyn Write) -> std::io::Result<()> {
     writeln!(
         out,
         "\nCommit that, and run this in CI for each pull request. It fails only on what the change makes worse:\n\n  \
          firebreak check --base {}\n\nTo see what is wrong today, run `firebreak check` and `firebreak risks {}`.",
         shell_quote(&main_branch()),
         shell_quote(&dir.display().to_string())
-    )?;
-    Ok(Outcome::Fine)
+    )
 }
 
 /// Creates a file that does not exist yet.
