@@ -114,6 +114,8 @@ impl<'v> Recordable<'v> {
         let services: Vec<_> =
             self.inventory.services_of(namespace, &self.group.members).into_iter().collect();
         (
+            // Another release may have kept other fields, so its records are written again.
+            env!("CARGO_PKG_VERSION"),
             self.data.generation,
             self.primary(),
             self.has_all_members(),
@@ -203,7 +205,12 @@ impl<'v> Recordable<'v> {
         }
     }
 
-    pub(crate) fn volume(&self, claim: &Object, volume: Option<&Object>) -> RecordedVolume {
+    pub(crate) fn volume(
+        &self,
+        claim: &Object,
+        volume: Option<&Object>,
+        left_out: &mut Vec<String>,
+    ) -> RecordedVolume {
         let name = &claim.reference().name;
         let is_repository = self.data.repositories.iter().any(|own| own == name);
         let mut volumes = self
@@ -222,7 +229,7 @@ impl<'v> Recordable<'v> {
             retained: volume.is_some_and(|own| {
                 own.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain"
             }),
-            manifest: portable::manifest(claim, &mut Vec::new()).to_string(),
+            manifest: portable::manifest(claim, left_out).to_string(),
         }
     }
 }

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::view::View;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::deletion::{DeletionRecord, RecordedBackup};
+use crate::base::address::without_credentials;
 use crate::base::object::ObjectRef;
 use crate::base::request::{Operation, Request};
 use crate::guard::deletion::confirmation::Confirmation;
@@ -136,7 +137,7 @@ fn location(point: &RestorePoint, group: &Group, definition: &Definition) -> Str
     };
     let location = match &point.source {
         BackupSource::Operator | BackupSource::Finalized { .. } => {
-            point.destination.as_deref().map(recipe::without_credentials).or_else(in_stores)
+            point.destination.as_deref().map(without_credentials).or_else(in_stores)
         }
         BackupSource::Snapshot { name, .. } => {
             Some(format!("VolumeSnapshot {}/{name}", group.namespace))

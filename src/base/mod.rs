@@ -6,6 +6,7 @@ pub(crate) mod selector_text;
 pub(crate) mod glob;
 pub mod request;
 pub(crate) mod shell;
+pub(crate) mod address;
 pub(crate) mod stable_hash;
 pub(crate) mod backoff;
 pub(crate) mod gitops;

@@ -133,6 +133,7 @@ const TESTS: &[Test] = tests! {
         failed_authorization_check_starts_no_loop,
         only_declared_chaos_waits_while_firebreak_is_down;
     cli::cli_reads: viewer_gets_verdicts_and_a_snapshot_without_writing;
+    cli::credentials: nothing_that_is_written_holds_a_credential;
     cli::doctor: findings_follow_the_installation_and_nothing_is_stored;
     cli::version: server_version_follows_the_installation;
     cluster::client_auth: api_server_client_certificate_is_accepted,

@@ -20,6 +20,7 @@ mod support {
     pub(crate) mod injection;
     pub(crate) mod mangle;
     pub(crate) mod objects;
+    pub(crate) mod planted;
     pub(crate) mod render;
     pub(crate) mod run_cluster;
     pub(crate) mod seeds;

@@ -6,6 +6,7 @@ pub(crate) mod fake_api;
 pub(crate) mod injection;
 pub(crate) mod mangle;
 pub(crate) mod objects;
+pub(crate) mod planted;
 pub(crate) mod ports;
 pub(crate) mod read_only;
 pub(crate) mod render;

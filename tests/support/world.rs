@@ -7,7 +7,8 @@ use firebreak::admit::view::View;
 use firebreak::base::object::Object;
 use firebreak::cli::inputs::examples;
 use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{ClusterCache, Inventory, Origin, find_live};
+use firebreak::model::inventory::{ClusterCache, Inventory, Origin, find_live, trim_for_recording};
+use firebreak::model::redact::Redactor;
 use serde_json::{Value, json};
 
 use super::command::TempDir;
@@ -153,6 +154,14 @@ impl World {
     #[track_caller]
     pub(crate) fn view(&self) -> View {
         View { inventory: self.inventory().into(), policies: self.policies().into() }
+    }
+
+    /// Returns the objects as `firebreak snapshot` writes them.
+    pub(crate) fn snapshot(&self) -> Self {
+        let trimmed: Vec<Object> =
+            self.to_objects().iter().filter_map(trim_for_recording).collect();
+        let redactor = Redactor::new(&trimmed);
+        Self::new(trimmed.iter().map(|object| redactor.object(object).value().clone()))
     }
 
     /// Returns the objects as one `List`, for a snapshot.

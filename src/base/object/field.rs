@@ -89,6 +89,13 @@ impl<'a> Field<'a> {
         Unreadable::new(self.path(), found, expected)
     }
 
+    /// Like [`Self::unreadable`], for a command, an address or other text that may hold a credential.
+    #[must_use]
+    pub(crate) fn unreadable_unquoted(&self, expected: impl Into<String>) -> Unreadable {
+        let found = if self.is_set() { "another value" } else { "missing" };
+        Unreadable::new(self.path(), found, expected)
+    }
+
     /// Returns the string, or `None` if the field is absent.
     ///
     /// # Errors

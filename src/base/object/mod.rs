@@ -17,6 +17,9 @@ use field::abbreviate;
 /// before any fields were pruned.
 pub(crate) const LAST_APPLIED: &str = "kubectl.kubernetes.io/last-applied-configuration";
 
+/// Stands in a snapshot or a recording for a value that was left out, because it could be a credential.
+pub(crate) const OMITTED: &str = "(omitted)";
+
 /// Identity of an object: API group, version, kind, namespace and name. Files may contain names
 /// that no cluster would accept, so line breaks and invisible characters in them are escaped for
 /// printing.
@@ -169,6 +172,12 @@ impl Object {
             namespace.clone_into(&mut self.reference.namespace);
         }
         self
+    }
+
+    /// Returns the same object with other contents.
+    #[must_use]
+    pub(crate) fn with_value(&self, value: Value) -> Self {
+        Self { reference: self.reference.clone(), value }
     }
 
     /// Removes `metadata.managedFields`. Field ownership does not affect what an object does, and

@@ -67,6 +67,7 @@ const COMMON: &[&str] = &[
     "net",
     "nginx",
     "node",
+    "omitted",
     "operator",
     "operators",
     "org",

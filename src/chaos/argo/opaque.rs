@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::commands::{applies, url};
 use super::fragment::Fragment;
+use crate::base::address::without_credentials;
 
 /// Artifact sources whose content is not in the workflow.
 const EXTERNAL_SOURCES: &[&str] =
@@ -47,7 +48,7 @@ pub(super) fn opaque_parts(fragment: &Fragment) -> Vec<(String, String)> {
         }
     }
     if let Some(url) = url(template) {
-        let reason = format!("the content of {url} cannot be inspected");
+        let reason = format!("the content of {} cannot be inspected", without_credentials(&url));
         found.push((path.clone(), reason));
     }
     found.extend(mutating_request(template).map(|reason| (format!("{path}.http"), reason)));
@@ -65,6 +66,7 @@ fn mutating_request(template: &Value) -> Option<String> {
     let method = text("method").to_ascii_uppercase();
     let url = text("url");
     let changes = !READ_ONLY_METHODS.contains(&method.as_str()) && !is_external_url(url);
+    let url = without_credentials(url);
     changes.then(|| format!("the effect of {method} {url} cannot be determined"))
 }
 

@@ -4,6 +4,7 @@
 use super::chaos_spec::{ChaosSpec, Impact, SpecFindings};
 use super::kinds::lookup_action;
 use super::lint::is_empty;
+use crate::base::address::without_credentials;
 use crate::base::object::{Field, Object};
 use crate::chaos::{
     Action, Effect, Fault, FaultTarget, Intensity, Mode, NodeQuery, NodeTarget, ReadResult,
@@ -102,10 +103,11 @@ pub(super) fn remote_cluster(spec: &Field<'_>) -> Result<Option<FaultTarget>, Un
 
 fn format_addresses(field: &Field<'_>) -> Option<String> {
     if let Ok(Some(text)) = field.string() {
-        return (!text.is_empty()).then(|| text.to_owned());
+        return (!text.is_empty()).then(|| without_credentials(text));
     }
     let texts = field.strings().ok()??;
-    (!texts.is_empty()).then(|| texts.join(" "))
+    let addresses: Vec<String> = texts.iter().map(|text| without_credentials(text)).collect();
+    (!addresses.is_empty()).then(|| addresses.join(" "))
 }
 
 /// Reads a RemoteCluster, which lets other objects inject faults into a cluster that firebreak
@@ -149,8 +151,10 @@ pub(super) fn status_check_fault(check: &Field<'_>) -> Result<Option<Fault>, Unr
     if ["", "GET"].contains(&method) {
         return Ok(None);
     }
-    let url = http.get("url").string()?.unwrap_or_default();
-    let description = format!("the effect of {method} {url} is unknown (only GET is read-only)");
+
+    // The URL of a webhook is a credential, so it is not quoted.
+    let description =
+        format!("the effect of a {method} request is unknown (only GET is read-only)");
     Ok(Some(Fault::unresolved(http.path(), description)))
 }
 

@@ -367,7 +367,7 @@ fn resolve_fault(
             let fault = HubFault::by_argument(argument);
             if fault.is_none() {
                 let accepted = "-name followed by a Litmus hub fault, such as pod-delete";
-                findings.errors.push(definition.args().unreadable(accepted));
+                findings.errors.push(definition.args().unreadable_unquoted(accepted));
             }
             Ok(fault)
         }

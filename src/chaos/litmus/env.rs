@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use super::number::{self, NumberRange};
 use super::release::Release;
-use super::shell_safety::{grammar, is_harmless, is_number};
+use super::shell_safety::{grammar, is_free_text, is_harmless, is_number};
 use super::variables::ReleasedFault;
 use crate::base::object::Field;
 use crate::chaos::{Note, Unreadable};
@@ -254,6 +254,7 @@ impl Env {
         let mut actual = match setting.map(|setting| &setting.value) {
             None => "missing".to_owned(),
             Some(EnvValue::Reference) => "a valueFrom reference".to_owned(),
+            Some(EnvValue::Literal(_)) if is_free_text(name) => "another value".to_owned(),
             Some(EnvValue::Literal(text)) => format!("\"{}\"", text.escape_debug()),
         };
         if setting.is_some_and(|setting| setting.inherited) {

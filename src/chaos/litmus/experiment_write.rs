@@ -73,7 +73,7 @@ fn check_command(
             "./experiments -name followed by a Litmus hub fault, and no other command"
         }
     };
-    findings.errors.push(definition.args().unreadable(accepted));
+    findings.errors.push(definition.args().unreadable_unquoted(accepted));
     Ok(None)
 }
 

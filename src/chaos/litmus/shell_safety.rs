@@ -21,6 +21,11 @@ pub(super) fn is_number(name: &str) -> bool {
     NUMBERS.contains(&name)
 }
 
+/// Whether a variable holds a command or a part of an HTTP message, which a denial must not quote.
+pub(super) fn is_free_text(name: &str) -> bool {
+    name.ends_with("_COMMAND") || ["BASH_ENV", "HEADERS_MAP", "RESPONSE_BODY"].contains(&name)
+}
+
 /// Whether a shell treats the value as plain words only.
 pub(super) fn is_harmless(text: &str) -> bool {
     is_alphanumeric_or(text, " ._+%-")

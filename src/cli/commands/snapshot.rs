@@ -1,7 +1,9 @@
 //! `firebreak snapshot`: saves the cluster state that verdicts depend on, as files for `--world`.
 
-use std::fs;
+use std::cell::RefCell;
+use std::fs::{self, DirBuilder, OpenOptions};
 use std::io::Write;
+use std::os::unix::fs::{DirBuilderExt as _, OpenOptionsExt as _};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail};
@@ -21,6 +23,7 @@ use crate::cli::terminal::output::directory_or_format;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::watch::{ListedKind, ServedKind};
 use crate::model::inventory::{RESTORE_TEST, STORAGE_KINDS, trim_for_recording};
+use crate::model::redact::Redactor;
 
 use crate::cli::terminal::yaml_text::to_yaml;
 
@@ -61,7 +64,10 @@ impl SnapshotArgs {
             earlier_snapshot(dir)?;
         }
         let pseudonymizer = self.pseudonyms.pseudonymizer()?;
-        let put = |recorded: &mut RecordedObjects, object| {
+
+        // What may stay of an object depends on the policies and profiles, so all are listed first.
+        let redactor = RefCell::new(Redactor::default());
+        let put = |listed: &mut ListedObjects, object| {
             let is_fault = |object| {
                 (chaos::is_tool_object(object) || chaos::is_labelled_as_chaos(object))
                     && !ReferencedObjects::stores_kind_of(object)
@@ -69,14 +75,24 @@ impl SnapshotArgs {
             if self.without_chaos && is_fault(&object) {
                 return;
             }
-            recorded.extend(record(&object, pseudonymizer.as_ref()).transpose());
+            if let Some(trimmed) = trim_for_recording(&object) {
+                redactor.borrow_mut().add(&trimmed);
+                listed.push(trimmed.value().to_string());
+            }
         };
         let lists = self.live.lists(|_| true, put)?;
         let now = Timestamp::now();
-        let parts = require_all_kinds(lists)?;
-        for part in &parts {
+
+        let redactor = redactor.into_inner();
+        let mut parts = Vec::new();
+        for (served, objects) in require_all_kinds(lists)? {
+            let part = kind_snapshot(&served, objects, &redactor, pseudonymizer.as_ref())?;
             print_warnings(&part.warnings);
+            if !part.documents.is_empty() {
+                parts.push(part);
+            }
         }
+
         let hash_note = pseudonymizer.map_or("", |_| "; names are hashed");
         let header = format!(
             "{SNAPSHOT_HEADER}{now:.0} by firebreak {}: use `--now {now:.0}` to judge as of that time{hash_note}\n",
@@ -90,25 +106,12 @@ impl SnapshotArgs {
     }
 }
 
-/// For each object, its YAML and pseudonymization warnings, or the error that prevented recording
-/// it.
-type RecordedObjects = Vec<anyhow::Result<(String, Vec<String>)>>;
+/// The trimmed objects of one kind. As JSON, they take a fraction of the memory.
+type ListedObjects = Vec<String>;
 
-fn record(
-    object: &Object,
-    pseudonymizer: Option<&Pseudonymizer>,
-) -> anyhow::Result<Option<(String, Vec<String>)>> {
-    let Some(trimmed) = trim_for_recording(object) else {
-        return Ok(None);
-    };
-    let recorded = match pseudonymizer {
-        Some(pseudonymizer) => pseudonymize(pseudonymizer, &trimmed)?,
-        None => (to_yaml(&trimmed)?, Vec::new()),
-    };
-    Ok(Some(recorded))
-}
-
-fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<Vec<KindSnapshot>> {
+fn require_all_kinds(
+    lists: Vec<ListedKind<ListedObjects>>,
+) -> anyhow::Result<Vec<(ServedKind, ListedObjects)>> {
     let mut parts = Vec::new();
     let mut missing = Vec::new();
     for ListedKind { served, objects } in lists {
@@ -121,20 +124,34 @@ fn require_all_kinds(lists: Vec<ListedKind<RecordedObjects>>) -> anyhow::Result<
                 print_diagnostic(&format!("{error}; the snapshot has no {}s", served.kind));
             }
             Err(error) => missing.push(error),
-            Ok(documents) => parts.push(kind_snapshot(&served, documents)?),
+            Ok(objects) => parts.push((served, objects)),
         }
     }
     if !missing.is_empty() {
         let missing = list_errors::shorten(missing).join("\n  ");
         bail!("the snapshot would be incomplete, so nothing was written:\n  {missing}");
     }
-    parts.retain(|part| !part.documents.is_empty());
     Ok(parts)
 }
 
-fn kind_snapshot(served: &ServedKind, documents: RecordedObjects) -> anyhow::Result<KindSnapshot> {
-    let recorded = documents.into_iter().collect::<Result<Vec<_>, _>>()?;
-    let (documents, warnings): (Vec<String>, Vec<Vec<String>>) = recorded.into_iter().unzip();
+fn kind_snapshot(
+    served: &ServedKind,
+    listed: ListedObjects,
+    redactor: &Redactor,
+    pseudonymizer: Option<&Pseudonymizer>,
+) -> anyhow::Result<KindSnapshot> {
+    let mut documents = Vec::new();
+    let mut warnings = Vec::new();
+    for json in listed {
+        let object = redactor.object(&Object::new(serde_json::from_str(&json)?)?);
+        let (document, doubts) = match pseudonymizer {
+            Some(pseudonymizer) => pseudonymize(pseudonymizer, &object)?,
+            None => (to_yaml(&object)?, Vec::new()),
+        };
+        documents.push(document);
+        warnings.extend(doubts);
+    }
+
     let objects = documents.len();
     let kind = (served.group.as_str(), served.kind.as_str());
     let is_referenced = ReferencedObjects::kinds().any(|it| it == kind);
@@ -144,7 +161,7 @@ fn kind_snapshot(served: &ServedKind, documents: RecordedObjects) -> anyhow::Res
         resource: served.resource(),
         objects,
         documents: documents.into_iter().chain(placeholder).collect(),
-        warnings: warnings.concat(),
+        warnings,
     })
 }
 
@@ -187,11 +204,19 @@ fn write_directory(
     out: &mut dyn Write,
 ) -> anyhow::Result<()> {
     let display = |path: &Path| path.display().to_string();
-    fs::create_dir_all(dir).with_context(|| display(dir))?;
+
+    // A snapshot shows what runs where, which takes permissions to read in the cluster.
+    DirBuilder::new().recursive(true).mode(0o700).create(dir).with_context(|| display(dir))?;
     let mut created: Vec<PathBuf> = Vec::new();
     for part in parts {
         let path = dir.join(format!("{}.new", part.resource));
-        let result = fs::File::create(&path).map_err(anyhow::Error::from);
+        let result = OpenOptions::new()
+            .write(true)
+            .create(true)
+            .truncate(true)
+            .mode(0o600)
+            .open(&path)
+            .map_err(anyhow::Error::from);
         let result = result.and_then(|mut file| {
             created.push(path.clone());
             write_stream(header, std::slice::from_ref(part), &mut file)

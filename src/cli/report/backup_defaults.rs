@@ -17,6 +17,7 @@ use crate::cli::terminal::style::Paint;
 use crate::cli::terminal::yaml_text::to_yaml;
 use crate::cluster::k8s::backup::BackupCoverage;
 use crate::model::inventory::Inventory;
+use crate::model::redact;
 
 /// Number of context lines around each change in a diff.
 const DIFF_CONTEXT_LINES: usize = 3;
@@ -257,6 +258,7 @@ pub(crate) fn write_object_diff(
 ) -> anyhow::Result<()> {
     let titles = (source.to_string(), format!("with BackupDefaults {name}"));
     let [before, after] = [before, after].map(backup::abbreviated);
+    let [before, after] = redact::for_diff(&before, &after);
     write_unified_diff(out, &to_yaml(&before)?, &to_yaml(&after)?, &titles)
 }
 

@@ -17,6 +17,7 @@ use crate::guard::judge::Verdict;
 use crate::guard::policy::PolicySet;
 use crate::guard::policy::runs::FENCE_ANNOTATION;
 use crate::model::inventory::{ActiveExperiment, GroupId, Inventory, LiveChaos, PodId, find_live};
+use crate::model::redact;
 
 /// Maximum length of a Kubernetes object name.
 const MAX_NAME_LEN: usize = 253;
@@ -31,7 +32,7 @@ pub use crate::api::ledger::ReservationState as State;
 /// The reservation held by one admitted experiment.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Reservation {
-    /// The chaos object as it was admitted, without its status.
+    /// The chaos object as it was admitted, without its status and its possible credentials.
     pub object: Object,
     /// UID of the chaos object; empty if unknown.
     pub uid: String,
@@ -158,7 +159,8 @@ pub fn build_reservation(
     inventory: &Inventory,
     now: Timestamp,
 ) -> Option<Reservation> {
-    let object = strip_for_storage(request)?;
+    let object =
+        redact::for_reservation(strip_for_storage(request)?, inventory.referenced_objects());
     let chaos = find_live(std::slice::from_ref(&object), inventory);
     if chaos.experiments.is_empty() && chaos.unread.is_empty() {
         return None;

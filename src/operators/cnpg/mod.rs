@@ -122,7 +122,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
                 == "backup"
         },
         transient_annotations: &["cnpg.io/fencedInstances", "cnpg.io/hibernation"],
-        plain_fields: &["barmanObjectName"],
         restart: undelete::RESTART,
         ..DataFacts::NONE
     },

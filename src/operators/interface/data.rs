@@ -58,8 +58,6 @@ pub(crate) struct DataFacts {
     pub(crate) backups_own_snapshots: fn(&Object) -> bool,
     /// Starts of the annotations that belong to one life of a resource, and so are not recorded.
     pub(crate) transient_annotations: &'static [&'static str],
-    /// Fields of its backup settings, besides the common ones, whose values are no secrets.
-    pub(crate) plain_fields: &'static [&'static str],
     pub(crate) restart: Restart,
 }
 
@@ -91,7 +89,6 @@ impl DataFacts {
         snapshot_owner: None,
         backups_own_snapshots: |_| false,
         transient_annotations: &[],
-        plain_fields: &[],
         restart: Restart::UNKNOWN,
     };
 }

@@ -1,5 +1,4 @@
-//! What a restore needs when the database is gone. Of its settings only listed fields are copied, because a resource
-//! can hold keys and passwords.
+//! What a restore needs when the database is gone.
 
 use std::collections::BTreeSet;
 
@@ -7,8 +6,10 @@ use serde_json::{Map, Value};
 
 use super::fields::pick;
 use super::portable;
+use crate::base::address::without_credentials;
 use crate::model::inventory::Definition;
-use crate::operators::{DatabaseOperator, Undelete};
+use crate::model::redact;
+use crate::operators::Undelete;
 
 /// The parts of a spec that say which version ran, and where its backups are.
 const SECTIONS: [&str; 16] = [
@@ -30,50 +31,17 @@ const SECTIONS: [&str; 16] = [
     "version",
 ];
 
-/// The fields in those parts whose values are no secrets.
-const PLAIN_FIELDS: [&str; 34] = [
-    "bucket",
-    "bucketName",
-    "claimName",
-    "compression",
-    "config",
-    "container",
-    "containerName",
-    "credentials",
-    "credentialsSecret",
-    "crVersion",
-    "destinationPath",
-    "encryption",
-    "encryptionKey",
-    "endpoint",
-    "endpointURL",
-    "endpointUrl",
-    "gkeEnvironment",
-    "image",
-    "imageName",
-    "inheritFromAzureAD",
-    "inheritFromIAMRole",
-    "key",
-    "name",
-    "postgresVersion",
-    "prefix",
-    "region",
-    "secretName",
-    "secretsName",
-    "serverName",
-    "storageName",
-    "type",
-    "useDefaultAzureCredentials",
-    "users",
-    "version",
+/// Fields in those parts that configure pods, and say nothing about the backups.
+const POD_FIELDS: [&str; 8] = [
+    "affinity",
+    "annotations",
+    "containerOptions",
+    "env",
+    "labels",
+    "metadata",
+    "resources",
+    "tolerations",
 ];
-
-/// Endings of the names of a backup program's options that are no secrets.
-const PLAIN_OPTIONS: [&str; 3] = ["-cipher-type", "-path", "-uri-style"];
-
-/// Fields that hold whatever a user puts there.
-const FREE_FIELDS: [&str; 7] =
-    ["affinity", "annotations", "containerOptions", "env", "labels", "metadata", "tolerations"];
 
 /// Fields whose values are names of Secrets.
 const SECRET_FIELDS: [&str; 7] = [
@@ -92,43 +60,34 @@ pub(crate) fn settings(definition: &Definition) -> Map<String, Value> {
     objects
         .filter_map(|object| {
             let reference = object.reference();
-            let spec = plain("", &pick(&object.value()["spec"], &SECTIONS))?;
+            let mut manifest = pick(object.value(), &["apiVersion", "kind"]);
+            manifest["spec"] = pick(&object.value()["spec"], &SECTIONS);
+            redact::remove_unlisted(&mut manifest);
+
+            let spec = without_pod_fields(&manifest["spec"])?;
             Some((format!("{} {}", reference.kind, reference.name), spec))
         })
         .collect()
 }
 
-/// Returns the part of a field's value that is known to be no secret.
-fn plain(field: &str, value: &Value) -> Option<Value> {
-    let is_plain = PLAIN_FIELDS.contains(&field)
-        || DatabaseOperator::all().any(|operator| operator.data.plain_fields.contains(&field))
-        || PLAIN_OPTIONS.iter().any(|end| field.ends_with(end));
+/// Returns a value without [`POD_FIELDS`], or `None` if nothing is left of it.
+fn without_pod_fields(value: &Value) -> Option<Value> {
     match value {
-        _ if FREE_FIELDS.contains(&field) => None,
         Value::Object(fields) => {
-            let kept =
-                fields.iter().filter_map(|(name, own)| Some((name.clone(), plain(name, own)?)));
-            Some(kept.collect::<Map<_, _>>()).filter(|kept| !kept.is_empty()).map(Value::Object)
+            let kept: Map<String, Value> = fields
+                .iter()
+                .filter(|(name, _)| !POD_FIELDS.contains(&name.as_str()))
+                .filter_map(|(name, field)| Some((name.clone(), without_pod_fields(field)?)))
+                .collect();
+            (!kept.is_empty()).then_some(Value::Object(kept))
         }
         Value::Array(entries) => {
-            let kept: Vec<Value> = entries.iter().filter_map(|entry| plain("", entry)).collect();
+            let kept: Vec<Value> = entries.iter().filter_map(without_pod_fields).collect();
             (!kept.is_empty()).then_some(Value::Array(kept))
         }
-        Value::String(text) => is_plain.then(|| without_credentials(text).into()),
-        Value::Bool(_) | Value::Number(_) => is_plain.then(|| value.clone()),
+        Value::String(_) | Value::Bool(_) | Value::Number(_) => Some(value.clone()),
         Value::Null => None,
     }
-}
-
-/// Removes the user, the password and the query from a URL. Any other string is unchanged.
-pub(crate) fn without_credentials(text: &str) -> String {
-    let Some((scheme, rest)) = text.split_once("://") else {
-        // An endpoint may lack its scheme, and an image may have a digest.
-        let has_login = text.contains('@') && !text.contains("@sha256:");
-        return text.rsplit('@').next().filter(|_| has_login).unwrap_or(text).to_owned();
-    };
-    let address = rest.rsplit('@').next().unwrap_or_default();
-    format!("{scheme}://{}", address.split(['?', '#']).next().unwrap_or_default())
 }
 
 /// Adds the names of the Secrets that settings refer to.
@@ -150,7 +109,7 @@ pub(crate) fn add_secrets(field: &str, value: &Value, names: &mut BTreeSet<Strin
 
 /// Returns the directory in which a store keeps the backups of a database.
 pub(crate) fn location(definition: &Definition, store: &Value) -> Option<String> {
-    let store = plain("", store)?;
+    let store = without_pod_fields(store)?;
     let parts =
         || std::iter::once(&store).chain(store.as_object().into_iter().flat_map(Map::values));
     let field =
@@ -162,9 +121,12 @@ pub(crate) fn location(definition: &Definition, store: &Value) -> Option<String>
     let directory =
         field(&["destinationPath", "bucket", "bucketName", "container", "containerName"]);
     let path = [directory.or(field(&["claimName", "name"])), field(&["prefix"]).or(server)];
-    let path: Vec<&str> =
-        path.into_iter().flatten().map(|part| part.trim_end_matches('/')).collect();
-    let endpoint = field(&["endpointURL", "endpointUrl", "endpoint"]);
+    let path: Vec<String> = path
+        .into_iter()
+        .flatten()
+        .map(|part| without_credentials(part.trim_end_matches('/')))
+        .collect();
+    let endpoint = field(&["endpointURL", "endpointUrl", "endpoint"]).map(without_credentials);
     Some(path.join("/") + &endpoint.map(|url| format!(" at {url}")).unwrap_or_default())
 }
 
@@ -174,8 +136,11 @@ pub(crate) fn manifests(definition: &Definition, left_out: &mut Vec<String>) -> 
     let cluster = definition.resource.as_deref()?;
     let undelete = Undelete::of_resource(cluster)?;
     let suffix = format!("-after-{:.8}", cluster.uid().unwrap_or("deletion"));
-    let mut manifest = portable::manifest(cluster, left_out);
-    manifest["spec"] = (undelete.restored_spec)(cluster, &manifest["spec"], &suffix)?;
+
+    // The restored spec has copies of some settings, and `left_out` has to name those too.
+    let mut restored = cluster.value().clone();
+    restored["spec"] = (undelete.restored_spec)(cluster, &cluster.value()["spec"], &suffix)?;
+    let manifest = portable::manifest(&cluster.with_value(restored), left_out);
     Some(
         definition
             .backup_objects

@@ -197,6 +197,6 @@ fn validate_url(field: &Field<'_>, url: &str) -> Vec<Unreadable> {
     if supported {
         Vec::new()
     } else {
-        vec![field.unreadable("a URL that starts with http:// or https://")]
+        vec![field.unreadable_unquoted("a URL that starts with http:// or https://")]
     }
 }

@@ -2,14 +2,15 @@
 //! depended on (`recorded_review`).
 //!
 //! Recording never delays a response. Reviews are queued for one task (`writer`), which stores as
-//! much of the cluster as is needed to reproduce the verdict (`subset`). Reviews that it cannot
-//! keep up with are dropped and counted. The directory has a size limit, and the oldest files are
+//! much of the cluster as is needed to reproduce the verdict (`subset`), without credentials
+//! (`redaction`). Reviews that it cannot keep up with are dropped and counted. The directory has a size limit, and the oldest files are
 //! deleted first (`ring`).
 
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod pseudonyms;
 mod recorded_review;
+mod redaction;
 mod subset;
 mod ring;
 mod writer;

@@ -94,7 +94,7 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
         Ok(inputs) => inputs,
         Err(validator) => {
             recording.beyond = Some((*validator).to_owned());
-            return Ok(recording);
+            return recording.redacted();
         }
     };
     let trimmed = inputs.view.inventory.trimmed_objects();
@@ -102,11 +102,14 @@ fn build_recording(queued: &QueuedReview) -> Result<RecordedReview, String> {
     record_context(&mut recording, inputs, trimmed);
     let subset = ClusterSubset::for_verdict(&queued.verdict, &inputs.view.inventory);
     recording.world = with_built_in_policies(subset.objects(trimmed), &inputs.view.policies);
-    if recording.is_reproducible()? {
-        return Ok(recording);
+    let of_subset = recording.redacted()?;
+    if of_subset.is_reproducible()? {
+        return Ok(of_subset);
     }
+
     recording.world = with_built_in_policies(trimmed.objects(|_| true), &inputs.view.policies);
     recording.whole = true;
+    let mut recording = recording.redacted()?;
     if !recording.is_reproducible()? {
         let mut violations = queued.verdict.violations.iter();
         let ledger = violations.any(|it| it.reason == Reason::ReservationFailed);

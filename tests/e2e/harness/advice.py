@@ -42,9 +42,9 @@ class Shell:
         self.follow(self.run(deletion, exit_code=1))
         return self.run(deletion)
 
-    def undelete_as_advised(self, database: str) -> str:
+    def undelete_as_advised(self, database: str, options: str = "") -> str:
         """Runs `undelete`, and what it asks for, until it succeeds."""
-        command = f"firebreak undelete {database} --yes"
+        command = f"firebreak undelete {database} --yes {options}".rstrip()
         for _ in range(4):
             result = self.attempt(command)
             if result.returncode == 0:

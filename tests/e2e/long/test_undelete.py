@@ -107,6 +107,14 @@ def delete_namespace(node: Node, shell: Shell, name: str) -> set[int]:
     return rows
 
 
+def manifest_option(layout: Layout, directory: Path) -> str:
+    """A record has no commands and no variables, so `undelete` takes them from the manifest."""
+    *_, stateful_set, _ = layout.objects([])
+    path = directory / "db.json"
+    path.write_text(json.dumps(stateful_set))
+    return f"--manifest {path}"
+
+
 def wait_for_all_members(shell: Shell, layout: Layout) -> None:
     ready = f"--for=jsonpath={{.status.readyReplicas}}={len(layout.members())}"
     shell.run(f"kubectl wait statefulset/db --namespace {layout.name} {ready} --timeout=3m")
@@ -130,7 +138,7 @@ def check_patroni(node: Node, shell: Shell, acknowledged: set[int]) -> None:
         until(f"every row on {member}", partial(has_every_row, member), timeout=60)
 
 
-def test_patroni_starts_from_the_last_primary(node: Node, shell: Shell) -> None:
+def test_patroni_starts_from_the_last_primary(node: Node, shell: Shell, tmp_path: Path) -> None:
     with cleaned_up(node, PATRONI) as database:
         leave_the_first_member_behind(node, database)
         # A killed primary keeps its label, and then only the volumes show the last one.
@@ -139,7 +147,7 @@ def test_patroni_starts_from_the_last_primary(node: Node, shell: Shell) -> None:
         node.path("/shared/patroni/db-0.down").unlink()
         add_empty_volumes(node, PATRONI, 2)
 
-        output = shell.undelete_as_advised("patroni/db")
+        output = shell.undelete_as_advised("patroni/db", manifest_option(PATRONI, tmp_path))
         assert "start db-1 first" in output or "start db-2 first" in output
         check_patroni(node, shell, acknowledged)
 
@@ -171,7 +179,7 @@ def test_first_member_of_patroni_from_a_sync_gets_the_newest_volume(node: Node, 
         check_patroni(node, shell, acknowledged)
 
 
-def test_etcd_starts_with_all_members(node: Node, shell: Shell) -> None:
+def test_etcd_starts_with_all_members(node: Node, shell: Shell, tmp_path: Path) -> None:
     etcdctl = ["exec", "--namespace=etcd", "db-1", "--", "etcdctl"]
     with cleaned_up(node, ETCD) as database:
         database.create()
@@ -181,7 +189,7 @@ def test_etcd_starts_with_all_members(node: Node, shell: Shell) -> None:
         acknowledged = delete_namespace(node, shell, "etcd")
         node.path("/shared/etcd/db-0.down").unlink()
 
-        assert "with every write" in shell.undelete_as_advised("etcd/db")
+        assert "with every write" in shell.undelete_as_advised("etcd/db", manifest_option(ETCD, tmp_path))
         keys = until("a quorum", lambda: node.kubectl(*etcdctl, "get", "--prefix", "--keys-only", ""))
         assert acknowledged <= set(map(int, keys.split()))
 

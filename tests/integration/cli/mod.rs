@@ -9,6 +9,7 @@ pub(crate) mod backups;
 pub(crate) mod commands;
 pub(crate) mod connections;
 pub(crate) mod console;
+mod credentials;
 pub(crate) mod deployers;
 mod doctor;
 mod drills;

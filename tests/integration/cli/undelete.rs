@@ -1,5 +1,6 @@
 //! `undelete` for the systems and accidents that no test with a real database covers.
 
+use firebreak::model::redact::remove_unlisted;
 use serde_json::{Value, json};
 
 use crate::support::fake_api::{FakeApi, LiveCluster};
@@ -253,4 +254,62 @@ async fn record_of_a_database_that_is_back_has_no_manifest_to_apply() {
             assert_eq!(output.out.contains(advice), !is_back, "{}", output.out);
         }
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn values_that_the_record_left_out_are_named_and_taken_from_a_manifest() {
+    let spec = json!({"instances": 1, "env": [{"name": "LICENSE", "value": "hunter2"}],
+        "postgresql": {"parameters": {"app.key": "hunter3", "max_connections": "50"}}});
+    let original = named("postgresql.cnpg.io/v1", "Cluster", "db", &spec);
+    let mut recorded = original.clone();
+    let left_out = remove_unlisted(&mut recorded);
+    let mut objects = deleted("postgresql", &[&recorded], &["db-1"]);
+    objects[0]["spec"]["database"]["leftOut"] =
+        left_out.iter().map(|path| format!("Cluster db: {path}")).collect();
+    let cluster = start(objects).await;
+
+    let missing = ["spec.env[LICENSE].value", "spec.postgresql.parameters.app.key"];
+    let output = cluster.run_line("undelete shop/db --dry-run");
+    assert_output(&output, 0, &[missing[0], missing[1], "add --manifest PATH"]);
+    assert!(!output.out.contains("create Cluster"), "{}", output.out);
+
+    let mut partial = original.clone();
+    partial["spec"]["env"] = json!([]);
+    cluster.dir.add("partial.json", &partial.to_string());
+    let output = cluster.run_line("undelete shop/db --dry-run --manifest partial.json");
+    assert_output(&output, 0, &[missing[0], "leave it to you"]);
+    assert!(!output.out.contains(missing[1]), "{}", output.out);
+
+    // Only the missing values are taken. The rest is as the database was when it was deleted.
+    let mut outdated = original;
+    outdated["spec"]["instances"] = 5.into();
+    cluster.dir.add("db.json", &outdated.to_string());
+    let output = cluster.run_line("undelete shop/db --yes --manifest db.json");
+    assert_output(&output, 0, &["is back"]);
+    assert!(!output.describe().contains("hunter"), "{}", output.describe());
+    assert_eq!(cluster.find("/clusters/db")["spec"], spec);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn restore_from_a_backup_gets_the_left_out_values_also_in_its_copy_of_the_store() {
+    let store = json!({"destinationPath": "s3://backups", "endpointURL": "https://ann:hunter2@s3.example.com"});
+    let spec = json!({"instances": 1, "backup": {"barmanObjectStore": store}});
+    let original = named("postgresql.cnpg.io/v1", "Cluster", "db", &spec);
+    let mut restored = original.clone();
+    restored["spec"]["externalClusters"] = json!([{"name": "origin", "barmanObjectStore": store}]);
+    let expected = restored["spec"].clone();
+    let left_out: Vec<String> =
+        remove_unlisted(&mut restored).iter().map(|path| format!("Cluster db: {path}")).collect();
+    let mut objects = deleted("postgresql", &[&restored], &[]);
+    objects[0]["spec"]["database"]["backup"] = json!({"time": GONE_AT, "location": "s3://backups",
+        "leftOut": left_out, "manifests": [restored.to_string()]});
+    let cluster = start(objects).await;
+
+    let output = cluster.run_line("undelete shop/db --yes");
+    assert_output(&output, 1, &["barmanObjectStore.endpointURL", "Nothing was changed"]);
+    assert_eq!(cluster.writes(), []);
+
+    cluster.dir.add("db.json", &original.to_string());
+    assert_output(&cluster.run_line("undelete shop/db --yes --manifest db.json"), 0, &["is back"]);
+    assert_eq!(cluster.find("/clusters/db")["spec"], expected);
 }

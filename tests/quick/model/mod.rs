@@ -1,3 +1,4 @@
 //! The inventory and the assessment.
 
 pub(crate) mod inventory;
+mod redact;

@@ -1,7 +1,5 @@
 //! `--drain-order` and `--may-drain`: where pods land, what is announced, and the printed steps.
 
-use firebreak::base::object::Object;
-use firebreak::model::inventory::trim_for_recording;
 use serde_json::{Value, json};
 
 use crate::support::objects::items;
@@ -44,11 +42,6 @@ impl World {
 
     fn policy(&mut self, spec: &Value) {
         self.objects.push(json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "own"}, "spec": spec}));
-    }
-
-    fn as_snapshot(&self) -> Self {
-        let trim = |object: &Value| trim_for_recording(&Object::new(object.clone()).unwrap());
-        Self::new(self.objects.iter().filter_map(trim).map(|object| object.value().clone()))
     }
 }
 
@@ -124,7 +117,7 @@ fn pod_lands_only_where_the_scheduler_would_put_it() {
             "{name}"
         );
         assert_eq!(items(&order["addNodes"]).len(), missing_nodes.unwrap_or(0), "{name}: {order}");
-        assert_eq!(world.as_snapshot().order(), order, "snapshot with {name}");
+        assert_eq!(world.snapshot().order(), order, "snapshot with {name}");
     }
 }
 

@@ -1,8 +1,7 @@
 //! Each kind of finding, with a case that has it and one that does not.
 
 use fastrand::Rng;
-use firebreak::base::object::Object;
-use firebreak::model::inventory::{families, trim_for_recording};
+use firebreak::model::inventory::families;
 use regex::Regex;
 use serde_json::{Value, json};
 
@@ -44,13 +43,7 @@ fn only_hard_rules_that_select_the_members_keep_them_apart() {
             world.patch(pod, &json!({"spec": spec}));
         }
         assert_eq!(world.reasons("Spread"), expected, "{spec}");
-        let trim =
-            |object| trim_for_recording(&Object::new(object).unwrap()).unwrap().value().clone();
-        assert_eq!(
-            World::new(world.objects.into_iter().map(trim)).reasons("Spread"),
-            expected,
-            "snapshot of {spec}"
-        );
+        assert_eq!(world.snapshot().reasons("Spread"), expected, "snapshot of {spec}");
     }
 }
 

@@ -39,6 +39,9 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
     if let Some(reason) = &recording.unavailable {
         bail!("review {uid:?} was handled while the cluster state was unavailable: {reason}");
     }
+
+    // A test gets committed, and the recordings of earlier releases hold credentials.
+    let recording = &recording.redacted().map_err(|reason| anyhow!(reason))?;
     let recorded = recording.replay_inputs().map_err(|reason| anyhow!(reason))?;
     let verdict_summary = ActualVerdict::from(&recorded.verdict(None));
     let (policies, mut world) = split_objects(recording)?;

@@ -1,12 +1,13 @@
 //! `firebreak undelete`: brings a deleted database back.
 //!
-//! `choose` finds its record, `unrecorded` stands in for one that is gone, and `remains` what is left of it. The planner of the assessment decides which members
+//! `choose` finds its record, `unrecorded` stands in for one that is gone, `values` adds what it left out, and `remains` finds what is left of it. The planner of the assessment decides which members
 //! start, `plan` turns that into objects, and `plan_text` shows them. `successor` and `obstacles` say what the user has to do first. `steps` makes
 //! the writes, each of which first looks whether it has been made, and `next_steps` says what is left to do. `inspect`
 //! reads volumes to find the primary.
 
 mod choose;
 mod unrecorded;
+mod values;
 mod remains;
 mod plan;
 mod plan_text;
@@ -30,6 +31,7 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::shell::shell_quote;
 use crate::cli::commands::backups::BackupsArgs;
 use crate::cli::inputs::live::LiveClusterArgs;
+use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::session::{Session, Stop, parse_database, with_namespace};
 use crate::cli::terminal::Outcome;
 use crate::cluster::k8s::dynamic::DynamicClient;
@@ -60,6 +62,9 @@ pub(crate) struct UndeleteArgs {
     /// The member whose volumes have the newest data, if the record does not show it
     #[arg(long, value_name = "MEMBER")]
     primary: Option<String>,
+    /// File or directory with its manifests, from which the values are taken that its record left out
+    #[arg(long, value_name = "PATH")]
+    manifest: Option<String>,
     /// Only read the volumes, each with a short-lived pod, and say which member was the primary
     #[arg(long, conflicts_with_all = ["from", "primary"])]
     inspect: bool,
@@ -103,7 +108,14 @@ impl UndeleteArgs {
 impl Undeleter<'_, '_> {
     async fn run(&self) -> anyhow::Result<()> {
         let record = Box::pin(self.choose()).await?;
-        let record = Box::pin(self.closed(record)).await?;
+        let mut record = Box::pin(self.closed(record)).await?;
+        if let Some(path) = &self.args.manifest {
+            let reader = ManifestReader::with_namespace(&record.namespace);
+            let read = reader.read(std::slice::from_ref(path), &mut std::io::stdin().lock());
+            let manifests = read.into_result()?.manifests;
+            values::complete(&mut record, manifests.iter().map(|manifest| &manifest.object));
+        }
+
         let remains = Box::pin(self.remains(&record)).await?;
         self.say(&remains.describe())?;
         if self.args.inspect {
@@ -146,8 +158,10 @@ impl Undeleter<'_, '_> {
         let choice =
             if uid.is_empty() { String::new() } else { format!(" --uid {}", shell_quote(uid)) };
         let mode = if self.args.dry_run && options.is_empty() { " --dry-run" } else { "" };
+        let manifest = self.args.manifest.as_deref().map(shell_quote);
+        let manifest = manifest.map(|path| format!(" --manifest {path}")).unwrap_or_default();
         format!(
-            "  firebreak undelete {namespace}/{name}{choice}{options}{mode}{}",
+            "  firebreak undelete {namespace}/{name}{choice}{manifest}{options}{mode}{}",
             self.session.flags
         )
     }

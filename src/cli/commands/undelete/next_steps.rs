@@ -192,7 +192,7 @@ impl Undeleter<'_, '_> {
                     record.namespace
                 ))
             }
-            Starter::User => {
+            Starter::User | Starter::UserWithValues => {
                 let owner = record.operated_by.clone().unwrap_or_else(|| format!("{} {}", record.kind, record.name));
                 Some(format!("Apply the manifest of {owner}, with the same names, and the same sizes of volumes."))
             }

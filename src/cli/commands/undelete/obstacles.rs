@@ -17,6 +17,7 @@ use crate::cluster::k8s::dynamic::with_timeout;
 use crate::guard::deletion::{saved_file, saved_file_name};
 use crate::model::inventory::{EngineFacts, Need, Purpose};
 use crate::operators::DatabaseOperator;
+use crate::run::restore::portable::is_setting;
 
 impl Undeleter<'_, '_> {
     /// Returns those of the objects that do not exist, or are about to go. It reads no data of a Secret.
@@ -155,11 +156,9 @@ impl Undeleter<'_, '_> {
                 ));
             }
         }
-        if plan.source == Source::Backup
-            && plan.left_out.iter().any(|field| field.contains(": spec."))
-        {
+        if plan.source == Source::Backup && plan.left_out.iter().any(|field| is_setting(field)) {
             lines.push(format!(
-                "Some of its settings are not in the record. Add them to the output of `firebreak backups --deleted {}/{}`, and apply that.",
+                "Some of its settings are not in the record. Add --manifest PATH, with a manifest that has them. Or add them to the output of `firebreak backups --deleted {}/{}`, and apply that.",
                 record.namespace, record.database
             ));
         }

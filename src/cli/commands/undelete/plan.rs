@@ -18,6 +18,7 @@ use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::{EngineFacts, Need, Purpose, UNDELETED_FROM};
 use crate::operators::{CompanionKinds, StartRule, Undelete};
 use crate::run::restore::fields::merged;
+use crate::run::restore::portable::{is_setting, left_out_of};
 
 /// An object that went this shortly before its database is taken to have gone by the same mistake.
 const SAME_DELETION: Duration = Duration::from_hours(1);
@@ -34,7 +35,8 @@ pub(super) struct Plan<'p> {
     pub(super) spare: usize,
     /// What to create after the claims, in order.
     pub(super) objects: Vec<Object>,
-    pub(super) left_out: &'p [String],
+    /// The fields that the record lacks of those objects.
+    pub(super) left_out: Vec<String>,
     /// The objects that it needs, and that do not exist.
     pub(super) missing: Vec<Need>,
     /// The Secrets that the operator will fill with new passwords.
@@ -50,6 +52,8 @@ pub(super) enum Starter {
     Helm(String),
     Sync(Deployer),
     User,
+    /// The user, only because the record lacks some of its settings.
+    UserWithValues,
     /// It exists already, and lacks some of its claims.
     AlreadyCreated,
 }
@@ -165,7 +169,7 @@ impl Undeleter<'_, '_> {
             spare: remains.volumes.len() - bindings.len(),
             bindings,
             objects: prepared(created.into_iter(), record, Source::Volumes)?,
-            left_out: &record.left_out,
+            left_out: record.left_out.clone(),
             has_rule: remains.rule().is_some(),
             start: way.start,
             missing: way.missing,
@@ -225,6 +229,7 @@ impl Undeleter<'_, '_> {
         let missing = self.missing(record, created.iter().flat_map(Need::all_of).collect()).await?;
         let (new_logins, missing) =
             missing.into_iter().partition(|need| need.purpose == Purpose::ClientLogin);
+        let of_companions = left_out_of(companions(record), &record.left_out);
         Ok(Plan {
             record,
             source: Source::Backup,
@@ -233,7 +238,7 @@ impl Undeleter<'_, '_> {
             bindings: Vec::new(),
             spare: remains.volumes.len(),
             objects: created,
-            left_out: &backup.left_out,
+            left_out: [backup.left_out.clone(), of_companions].concat(),
             missing,
             new_logins,
             has_rule: true,
@@ -256,9 +261,12 @@ fn starter(record: &DatabaseRecord, start: &Start, rule: Option<StartRule>) -> S
     }
     let needs_a_person = *start == Start::ByHand
         || rule.is_none() && EngineFacts(&record.engine).start_step().is_some();
-    let lacks_settings = record.left_out.iter().any(|field| field.contains(": spec."));
-    if record.operated_by.is_some() || needs_a_person || lacks_settings {
+    let lacks_settings = record.left_out.iter().any(|field| is_setting(field));
+    if record.operated_by.is_some() || needs_a_person {
         return Starter::User;
+    }
+    if lacks_settings {
+        return Starter::UserWithValues;
     }
     Starter::Firebreak
 }
@@ -326,6 +334,13 @@ impl<'p> Plan<'p> {
         unbound: Vec<&'p Remaining<'p>>,
     ) -> anyhow::Result<Self> {
         let record = remains.record;
+
+        // Nothing is created without a setting that it had.
+        let complete = companions(record).filter(|companion| {
+            !left_out_of([companion.clone()], &record.left_out)
+                .iter()
+                .any(|field| is_setting(field))
+        });
         Ok(Self {
             record,
             source: Source::Volumes,
@@ -333,8 +348,8 @@ impl<'p> Plan<'p> {
             starter: Starter::AlreadyCreated,
             spare: remains.volumes.iter().filter(|own| !own.is_claimed).count() - unbound.len(),
             bindings: unbound.into_iter().map(Binding::unchanged).collect(),
-            objects: prepared(companions(record), record, Source::Volumes)?,
-            left_out: &[],
+            objects: prepared(complete, record, Source::Volumes)?,
+            left_out: left_out_of(companions(record), &record.left_out),
             missing: remains.way_back(None).missing,
             new_logins: Vec::new(),
             has_rule: true,

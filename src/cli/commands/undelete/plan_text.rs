@@ -76,14 +76,23 @@ impl Plan<'_> {
             Starter::Sync(deployer) => {
                 lines.push(format!("  leave it to its sync to create it ({deployer})"));
             }
-            Starter::User => lines.push("  leave it to you to apply its manifest".to_owned()),
+            Starter::User | Starter::UserWithValues => {
+                lines.push("  leave it to you to apply its manifest".to_owned())
+            }
             Starter::Firebreak | Starter::AlreadyCreated => {}
         }
         if !self.has_rule && self.start == Start::ByHand {
             lines.push("To start from one member alone instead, and leave the other volumes untouched, add --primary MEMBER.".to_owned());
         }
-        for field in self.left_out {
-            lines.push(format!("Not in the record, because it may be a credential: {field}"));
+
+        // Whoever else creates it has its whole manifest.
+        if !matches!(self.starter, Starter::Helm(_) | Starter::Sync(_) | Starter::User) {
+            for field in &self.left_out {
+                lines.push(format!("Not in the record, because it may be a credential: {field}"));
+            }
+        }
+        if self.starter == Starter::UserWithValues {
+            lines.push("To have firebreak create it instead, add --manifest PATH, with a manifest that has these values.".to_owned());
         }
         lines.join("\n")
     }

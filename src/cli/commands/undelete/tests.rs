@@ -199,6 +199,7 @@ fn record(objects: &[Object], view: &View) -> Option<DatabaseRecord> {
         database.volume(
             find(objects, "PersistentVolumeClaim", claim),
             Some(find(objects, "PersistentVolume", claim)),
+            &mut Vec::new(),
         )
     };
     let volumes = database.claims().into_iter().map(|claim| volume(claim)).collect();

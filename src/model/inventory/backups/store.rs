@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::address::without_credentials;
 use crate::model::inventory::Definition;
 use crate::model::inventory::objects::lenient::text;
 use crate::operators::{DatabaseOperator, values_at};
@@ -38,7 +39,7 @@ impl BackupStore {
             .iter()
             .flat_map(|path| values_at(settings, path))
             .find_map(Value::as_str)
-            .map_or(Self::External, |address| Self::Server(address.to_owned()))
+            .map_or(Self::External, |address| Self::Server(without_credentials(address)))
     }
 }
 

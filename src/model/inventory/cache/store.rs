@@ -330,34 +330,20 @@ pub(super) fn needs_full_object(object: &Object) -> bool {
 
 /// Large fields that no reader uses, as parent pointer and key.
 const DROPPED_FIELDS: &[(&str, &str)] = &[("/metadata", "managedFields")];
-/// Removes fields that may hold credentials from a workload that is not chaos, unless the audit
-/// needs them.
-fn redact(object: &Object, value: &mut Value) {
-    let path = match object.reference().kind.as_str() {
+
+/// Removes the pod spec of a Job or CronJob that is kept only as the evidence of a backup or a restore.
+fn drop_unread_pod_spec(object: &Object, value: &mut Value) {
+    let template = match object.reference().kind.as_str() {
         "CronJob" => "/spec/jobTemplate/spec/template",
-        "Pod" => "",
         _ => "/spec/template",
     };
-    let Some(Value::Object(template)) = value.pointer_mut(path) else {
-        return;
-    };
-    let needs_commands = chaos::runs_for_audit(object) || chaos::erases_claim(object);
-    if !needs_commands && !chaos::writes_to_claim(object) {
-        if object.reference().group == "batch" {
-            template.remove("spec");
-        }
-        return;
-    }
-    for list in ["containers", "initContainers"] {
-        let containers = template.get_mut("spec").and_then(|it| it.get_mut(list)?.as_array_mut());
-        for container in containers.into_iter().flatten().filter_map(Value::as_object_mut) {
-            let env_vars = container.get_mut("env").and_then(Value::as_array_mut);
-            for env_var in env_vars.into_iter().flatten().filter_map(Value::as_object_mut) {
-                env_var.remove("value");
-            }
-            container
-                .retain(|key, _| needs_commands || !["args", "command"].contains(&key.as_str()));
-        }
+    let is_read = chaos::may_be_live(object)
+        || chaos::runs_for_audit(object)
+        || chaos::erases_claim(object)
+        || chaos::writes_to_claim(object);
+
+    if !is_read && let Some(Value::Object(template)) = value.pointer_mut(template) {
+        template.remove("spec");
     }
 }
 
@@ -365,8 +351,8 @@ fn redact(object: &Object, value: &mut Value) {
 pub(super) fn strip_unused(object: &Object) -> Object {
     let mut value = object.value().clone();
     database::note_dumped_hosts(object, &mut value);
-    if chaos::is_workload(object) && !chaos::may_be_live(object) {
-        redact(object, &mut value);
+    if object.reference().group == "batch" {
+        drop_unread_pod_spec(object, &mut value);
     }
     for (parent, key) in DROPPED_FIELDS {
         if let Some(Value::Object(parent)) = value.pointer_mut(parent) {

@@ -1,5 +1,6 @@
 //! Trims an object to the fields that an inventory uses, so that it can be recorded and read later
-//! with the same result. All other fields are dropped, including environment variables.
+//! with the same result. That keeps snapshots and the recorder small. What is written out also passes
+//! `model::redact`.
 
 use serde_json::{Map, Value};
 
@@ -159,8 +160,7 @@ const TEMPLATE: Paths = &[
 #[must_use]
 pub fn trim_for_recording(object: &Object) -> Option<Object> {
     let stored_as_facts = is_stored_as_facts(object);
-    // Facts are enough for a workload that is evidence of backups, and its commands may contain
-    // credentials.
+    // Facts are enough for a workload that is evidence of backups.
     let needs_full_object =
         if stored_as_facts { chaos::may_be_live(object) } else { needs_full_object(object) };
     let needs_full_object = needs_full_object || ReferencedObjects::stores_kind_of(object);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use crate::base::object::OMITTED;
 use crate::base::object::{ObjectRef, namespace_or_default};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::chaos::{
@@ -92,7 +93,12 @@ impl Inventory {
             }
             Namespaces::Annotated { annotation: (key, value), of } => {
                 of.as_ref().is_none_or(|names| listed(names))
-                    && self.namespace_may_match(name, |it| it.annotations.get(key) == Some(value))
+                    && self.namespace_may_match(name, |namespace| {
+                        namespace
+                            .annotations
+                            .get(key)
+                            .is_some_and(|own| own == value || own == OMITTED)
+                    })
             }
         }
     }
@@ -307,10 +313,15 @@ impl<'s> PodSearch<'s> {
     }
 }
 
-/// Whether a pod matches the annotation selector. Annotations that are not stored count as a match.
+/// Whether a pod matches the annotation selector. Annotations that are not stored, and those whose
+/// value a snapshot has omitted, count as a match.
 fn annotations_match(query: &PodQuery, pod: &Pod) -> bool {
     let mut requirements = query.annotations.requirements.iter();
-    requirements.all(|it| is_dropped_annotation(&it.key) || it.matches(&pod.annotations))
+    requirements.all(|requirement| {
+        is_dropped_annotation(&requirement.key)
+            || pod.annotations.get(&requirement.key) == Some(OMITTED)
+            || requirement.matches(&pod.annotations)
+    })
 }
 
 fn owns(query: &OwnerQuery, pod: &Pod) -> bool {

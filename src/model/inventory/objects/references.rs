@@ -115,7 +115,11 @@ fn add_references(field: &str, value: &Value, found: &mut BTreeSet<Need>) {
     {
         return;
     }
-    if let Some(name) = value.as_str().or(value["name"].as_str())
+
+    // An option such as `repo1-s3-key-secret` is the credential itself, and no name.
+    let is_name = ["Name", "CASecret", "TLSSecret"].iter().any(|end| field.ends_with(end));
+    let name = if is_name && value.is_string() { value } else { &value["name"] };
+    if let Some(name) = name.as_str()
         && let Some(kind) = referenced_kind(field, value)
         && !name.is_empty()
         && !EVERYWHERE.contains(&name)

@@ -18,7 +18,9 @@ use crate::api::profile::ProfileStartRule;
 use crate::base::selector::LabelSelector;
 pub(crate) use expression::Expression;
 pub(super) use expression::{Bindings, Evaluator, MemberView, Related, Resource};
-pub(crate) use set::{PROFILE, is_profile, profile_resources, shipped_profiles};
+pub(crate) use set::{
+    PROFILE, is_profile, profile_resources, shipped_profile_objects, shipped_profiles,
+};
 pub(super) use set::{ProfileIndex, StoredProfile, is_custom_group, stored_profile};
 
 /// A parsed DatabaseProfile.

@@ -39,7 +39,7 @@ pub(in crate::model::inventory) fn is_custom_group(group: &str) -> bool {
         && group != "firebreak.dev"
 }
 
-fn shipped_objects() -> impl Iterator<Item = Object> {
+pub(crate) fn shipped_profile_objects() -> impl Iterator<Item = Object> {
     let files = FILES.files();
     let tables = ["declarations.yaml", "engines.yaml", "members.yaml"];
     let files = files.filter(move |file| !tables.iter().any(|table| file.path().ends_with(table)));
@@ -50,7 +50,7 @@ fn shipped_objects() -> impl Iterator<Item = Object> {
 /// Returns the embedded profiles, sorted by name.
 pub(crate) fn shipped_profiles() -> &'static [Arc<Profile>] {
     static SHIPPED: LazyLock<Vec<Arc<Profile>>> = LazyLock::new(|| {
-        let profiles = shipped_objects().filter_map(|it| Profile::read(&it).ok());
+        let profiles = shipped_profile_objects().filter_map(|it| Profile::read(&it).ok());
         let shipped = |profile| Profile { is_shipped: true, ..profile };
         let mut all: Vec<Arc<Profile>> = profiles.map(shipped).map(Arc::new).collect();
         all.sort_by(|a, b| a.name.cmp(&b.name));
@@ -134,7 +134,7 @@ mod tests {
     fn every_shipped_profile_compiles_and_has_its_own_name() {
         let files = FILES.files().map(|it| it.contents_utf8().unwrap());
         let written: usize = files.map(|it| it.matches("\nkind: ").count()).sum();
-        for object in shipped_objects() {
+        for object in shipped_profile_objects() {
             let errors = Profile::compile(&object).err();
             assert_eq!(errors, None, "{}", object.reference());
         }

@@ -20,6 +20,7 @@ use crate::cluster::k8s::dynamic::{
 use crate::model::assessment::age_of;
 use crate::model::inventory::FIRST_POLICY;
 use crate::operators::Undelete;
+use crate::run::restore::portable::left_out_of;
 
 const REMOVED_PERIOD: Duration = Duration::from_hours(24);
 
@@ -37,7 +38,8 @@ pub(super) async fn update(
     now: Timestamp,
 ) -> Result<Option<Written>, ApiError> {
     let names = database.names();
-    let (mut volumes, is_complete) = volumes(client, database).await?;
+    let mut left_out_of_claims = Vec::new();
+    let (mut volumes, is_complete) = volumes(client, database, &mut left_out_of_claims).await?;
     let member = database.group.members.first().map(|pod| &database.inventory.pod(*pod).name);
     // `undelete --inspect` needs the image of PostgreSQL, which only the manifest of a workload has.
     let pod = match member
@@ -79,6 +81,10 @@ pub(super) async fn update(
         record.pod.clone_from(&old.pod);
     }
     record.removed = removed_objects(&old, &record, now);
+    // `undelete` creates those again too, so it has to know what their manifests lack.
+    let removed = record.removed.iter().filter_map(RemovedObject::object);
+    record.left_out.extend(left_out_of(removed, &old.left_out));
+    record.left_out.extend(left_out_of_claims);
     if is_complete || record != old {
         records::store(client, &record, Some(if is_complete { version } else { 0 })).await?;
     }
@@ -113,6 +119,7 @@ fn removed_objects(
 async fn volumes(
     client: &DynamicClient,
     database: &Recordable<'_>,
+    left_out: &mut Vec<String>,
 ) -> Result<(Vec<RecordedVolume>, bool), ApiError> {
     let mut all = Vec::new();
     let mut is_complete = true;
@@ -135,7 +142,7 @@ async fn volumes(
             let holder = &own.value()["spec"]["claimRef"];
             holder["namespace"] == claim.reference().namespace && holder["name"] == name.as_str()
         });
-        let mut recorded = database.volume(&claim, volume.as_ref());
+        let mut recorded = database.volume(&claim, volume.as_ref(), left_out);
         // A volume that has the annotation was reset by its operator or its owner, who knows better.
         if let Some(volume) = volume.filter(|own| {
             database.keeps_volumes && !recorded.retained && own.annotation(FIRST_POLICY).is_none()

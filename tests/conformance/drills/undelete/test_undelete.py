@@ -3,6 +3,7 @@
 import json
 import re
 import time
+from pathlib import Path
 
 import pytest
 import yaml
@@ -45,9 +46,9 @@ def bring_back(database: Database, *options: str) -> str:
     return observed
 
 
-def supply_secret(database: Database, secret: str) -> None:
+def supply_secret(database: Database, secret: str, *options: str) -> None:
     """Checks that undelete stops for a Secret that went with the namespace, and recreates both."""
-    assert re.search(rf"(?i)secret.*\b{secret}\b", database.undelete("--yes", exit_code=1))
+    assert re.search(rf"(?i)secret.*\b{secret}\b", database.undelete("--yes", *options, exit_code=1))
     database.assert_absent()
     database.create_namespace()
 
@@ -166,12 +167,15 @@ def test_crunchy(guarded: Cluster, results: Results) -> None:
         results.add("undelete: Crunchy", "", bring_back(database))
 
 
-def test_mysql(guarded: Cluster, node: Node, results: Results) -> None:
+def test_mysql(guarded: Cluster, node: Node, results: Results, tmp_path: Path) -> None:
     node.load(images.mysql())
     with MySQL(guarded).running() as database:
         database.delete("namespace", database.namespace)
-        supply_secret(database, "mysql")
-        results.add("undelete: the namespace of a MySQL", "", bring_back(database))
+        # A record has no commands, so `undelete` takes them from the manifests.
+        manifests = tmp_path / "mysql.yaml"
+        manifests.write_text(yaml.safe_dump_all(database.manifests()))
+        supply_secret(database, "mysql", f"--manifest={manifests}")
+        results.add("undelete: the namespace of a MySQL", "", bring_back(database, f"--manifest={manifests}"))
 
 
 @pytest.mark.tools(CLOUDNATIVE_PG)

@@ -11,6 +11,8 @@
 //! deletion, by `user=...` and with a grace period of `grace=...` seconds. An Eviction evicts the
 //! pod that it names. A chaos object in a world is a live experiment. The files under `backup/` are
 //! about databases, and the `backup` tests run them.
+//!
+//! Each test runs a second time on what a recording keeps of its objects, with the same output.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -18,6 +20,7 @@ use std::path::{Path, PathBuf};
 use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
 use firebreak::model::inventory::{Inventory, Origin, find_live};
+use firebreak::model::redact::Redactor;
 
 use crate::support::render::{render, render_verdict};
 use crate::support::spec::{
@@ -37,16 +40,34 @@ struct Inputs {
 /// Runs a section. Returns its expected block and the actual output, or `None` if it is not a test.
 fn run<'s>(section: &'s Section, inputs: &Inputs, text: &str) -> Option<(&'s Block, String)> {
     let expected = section.blocks.last().filter(|block| block.info == "text expected")?;
+    let requests = requests(section, text);
+    assert!(!requests.is_empty(), "{}: the section has no object", section.name);
+    Some((expected, output(&requests, inputs)))
+}
+
+/// Runs a section on what a recording keeps of its world and its requests.
+fn run_redacted(section: &Section, inputs: &Inputs, text: &str) -> String {
+    let mut requests = requests(section, text);
+    let requested = requests.iter().filter_map(|request| request.object.as_ref());
+    let redactor = Redactor::new(inputs.world.iter().chain(&inputs.policies).chain(requested));
+
+    for request in &mut requests {
+        (request.object, request.old_object) =
+            redactor.request(request.object.as_ref(), request.old_object.as_ref());
+    }
+    let world = inputs.world.iter().map(|object| redactor.object(object)).collect();
+    output(&requests, &Inputs { world, ..inputs.clone() })
+}
+
+fn output(requests: &[Request], inputs: &Inputs) -> String {
     let world = Inventory::from_objects(&inputs.world, Origin::Recorded);
     let live = find_live(&inputs.world, &world);
     let world = world.with_live(live);
-    let requests = requests(section, text);
-    assert!(!requests.is_empty(), "{}: the section has no object", section.name);
     let rendered = requests.iter().map(|request| match &request.object {
         Some(object) if inputs.policies.is_empty() => render(object, &world),
         _ => render_verdict(request, &world, &inputs.policies),
     });
-    Some((expected, rendered.collect::<Vec<_>>().join("\n")))
+    rendered.collect::<Vec<_>>().join("\n")
 }
 
 /// Builds the admission requests from the blocks of a section.
@@ -106,6 +127,12 @@ fn check(path: &Path) -> (usize, Vec<String>, String) {
         }
         if let Some((expected, actual)) = run(&section, &inputs, &text) {
             tests += 1;
+            let redacted = run_redacted(&section, &inputs, &text);
+            if redacted != actual {
+                let name = &section.name;
+                failures.push(format!("# {name}\nlive:\n{actual}without credentials:\n{redacted}"));
+            }
+
             let expected_text = &text[expected.range.clone()];
             if expected_text != actual {
                 failures

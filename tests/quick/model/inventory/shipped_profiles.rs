@@ -9,7 +9,7 @@ use firebreak::base::pseudonymize::Pseudonymizer;
 use firebreak::base::request::{Request, User};
 use firebreak::guard::judge::{Verdict, judge};
 use firebreak::guard::policy::PolicySet;
-use firebreak::model::inventory::{Inventory, Origin, trim_for_recording};
+use firebreak::model::inventory::{Inventory, Origin};
 use serde_json::json;
 
 use crate::support::objects::resource;
@@ -106,10 +106,9 @@ fn kills_get_the_expected_verdicts() {
 fn trimmed_and_pseudonymized_objects_give_the_same_verdicts() {
     let names = Pseudonymizer::new("pepper");
     assert_every_state(|system, state| {
-        let objects = system.world(state).to_objects();
-        let trimmed = objects.iter().filter_map(trim_for_recording);
+        let snapshot = system.world(state).snapshot().to_objects();
         let hashed: Vec<Object> =
-            trimmed.map(|object| names.object(&object).unwrap().object).collect();
+            snapshot.into_iter().map(|object| names.object(&object).unwrap().object).collect();
         mismatches(state, &Inventory::from_objects(&hashed, Origin::Recorded), |name| {
             names.text(name)
         })
