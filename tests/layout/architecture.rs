@@ -29,6 +29,7 @@ const KUBE_USERS: &[&str] = &[
 ];
 /// Paths that serialize firebreak's own formats: custom resources, reviews and reports.
 const SERDE_USERS: &[&str] = &[
+    "src/admit/ping.rs",
     "src/api/",
     "src/guard/policy/read.rs",
     "src/base/yaml/json.rs",
@@ -168,7 +169,10 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     (
         "json_patch",
         &[
+            "src/admit/access.rs",
             "src/backup/merge.rs",
+            "src/server/connections/callers.rs",
+            "src/server/webhook/outcome.rs",
             "src/cli/commands/check/live_objects.rs",
             "src/cli/inputs/repository/",
             "src/model/inventory/backups/dumps.rs",

@@ -52,7 +52,6 @@ const EXCEPTIONS: &[(&str, &str)] = &[
         "imported scenarios get the probes of the library's two operators",
     ),
     ("src/run/sql_endpoint.rs", "Percona's servers also run without an operator"),
-    ("src/server/manifests/rbac.rs", "a released default has the name of a Secret"),
 ];
 
 /// Matches the name of each operator and tool, its API groups, and its kinds.
