@@ -99,16 +99,16 @@ fn serve_installation(cluster: &TestCluster) -> Fixture<'_> {
     Fixture { cluster, guarded: GuardedCluster { cluster, guards, registration } }
 }
 
-/// Waits until firebreak denies a dry run. Its cache may lag, and some webhooks fail open on a busy machine.
-fn assert_denied(cluster: &TestCluster, command: &str, reason: &str) {
+/// Waits until firebreak denies a dry run, and returns the denial. Its cache may lag, and some webhooks fail open on a busy machine.
+fn assert_denied(cluster: &TestCluster, command: &str, reason: &str) -> String {
     within(SYNC_TIMEOUT, &format!("`{command}` is denied"), || {
         match run_shell(cluster, &format!("{command} --dry-run=server")) {
-            Ok(output) => Err(output),
-            Err(output) => {
-                ensure(output.contains("denied the request") && output.contains(reason), output)
+            Err(denial) if denial.contains("denied the request") && denial.contains(reason) => {
+                Ok(denial)
             }
+            Ok(output) | Err(output) => Err(output),
         }
-    });
+    })
 }
 
 fn assert_guarded(fixture: &Fixture<'_>) {
@@ -191,7 +191,9 @@ fn follow_notes(fixture: &Fixture<'_>, notes: &str) {
 fn store_policy_and_record(fixture: &Fixture<'_>) -> BTreeSet<String> {
     let cluster = fixture.cluster;
     cluster.apply(OWN_POLICY);
-    shell(cluster, "kubectl annotate namespace votes firebreak.dev/confirm-deletion=votes");
+
+    let denial = assert_denied(cluster, "kubectl delete namespace votes", "DeletionUnconfirmed");
+    shell(cluster, denial.lines().find(|line| line.contains("kubectl annotate")).unwrap());
     until("the confirmed deletion is admitted", || {
         run_shell(cluster, "kubectl delete namespace votes --timeout=5m")
     });
