@@ -66,7 +66,6 @@ spec:
               BackupDefaults match a database, the most specific one is used.
             properties:
               allowRestart:
-                default: false
                 description: |-
                   Allows adding backups on update even if the operator then restarts the database. Defaults to
                   false.
@@ -144,7 +143,6 @@ spec:
                   operators, the key is the operator release.
                 type: object
               jitterMinutes:
-                default: 0
                 description: |-
                   Maximum number of minutes by which a schedule is shifted within its hour, so that backups do
                   not all start at once. The shift is derived from the namespace and name of the database.
@@ -152,7 +150,6 @@ spec:
                 minimum: 0.0
                 type: integer
               missingSecret:
-                default: Skip
                 description: >-
                   Action to take if the storage Secret does not exist or lacks a key. Defaults to
                   `Skip`.
@@ -161,7 +158,6 @@ spec:
                 - Inject
                 type: string
               onUpdate:
-                default: Never
                 description: |-
                   Whether backups are also added when an existing database without backups is updated.
                   Defaults to `Never`: only databases that are created after these defaults get them, on
@@ -571,9 +567,9 @@ spec:
               applies, so the strictest one wins.
             properties:
               deletions:
-                description: >-
-                  Rules for requests that destroy the data of protected databases. They need
-                  `guardData`.
+                description: |-
+                  Rules for requests that destroy the data of protected databases. A policy guards that data if it
+                  has this section, even an empty one.
                 properties:
                   enforcement:
                     description: >-
@@ -587,12 +583,12 @@ spec:
                   evenIfDataStays:
                     description: >-
                       If true, `require` also applies to the deletion of a database whose claims or
-                      volumes stay.
+                      volumes stay. Defaults to true.
                     type: boolean
                   keepVolumes:
                     description: |-
                       If true, firebreak sets the volumes of the databases to `Retain`, so that `firebreak undelete` can bring them
-                      back. This needs the chart value `rbac.keepVolumes`.
+                      back. It does so in Audit mode too. Defaults to true.
                     type: boolean
                   maxBackupAge:
                     description: Age up to which a backup counts as recent. Defaults to `26h`.
@@ -601,15 +597,15 @@ spec:
                     type: string
                   maxConfirmationAge:
                     description: >-
-                      Age at which a confirmation lapses. If set, a confirmation in the database's
-                      first manifest is ignored.
+                      Age at which a confirmation lapses. One in the database's first manifest is
+                      ignored. Defaults to `24h`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   require:
                     description: |-
                       `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
-                      `Confirmation` admits it only if the loss is confirmed. Required, unless the policy has an edition.
+                      `Confirmation` admits it only if the loss is confirmed. Defaults to `Confirmation`.
                     enum:
                     - Backup
                     - Confirmation
@@ -621,14 +617,14 @@ spec:
                     type: boolean
                 type: object
               drains:
-                description: >-
-                  Rules for evictions and deletions of the members of protected databases. They
-                  need `guardPods`.
+                description: |-
+                  Rules for evictions and deletions of the members of protected databases. A policy guards those if
+                  it has this section, even an empty one, or limits for databases.
                 properties:
                   judgeAs:
                     description: |-
                       `Maintenance` asks only whether the database keeps serving and keeps its data, one member at a
-                      time. `Chaos` applies every limit, window and rule of the policy. Defaults to `Chaos`.
+                      time. `Chaos` applies every limit, window, rule and match condition of the policy. Defaults to `Maintenance`.
                     enum:
                     - Chaos
                     - Maintenance
@@ -636,10 +632,9 @@ spec:
                   judgeAutoscalers:
                     description: |-
                       If true, evictions by autoscalers and node managers in any namespace are judged too, such as
-                      those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`.
+                      those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`. Defaults to true.
                     type: boolean
                   whenStuck:
-                    default: Warn
                     description: |-
                       Action to take if neither a retry nor a switchover can make an eviction satisfy the limits, as
                       with a single member. `Deny` blocks the drain. Defaults to `Warn`.
@@ -650,14 +645,13 @@ spec:
                 type: object
               edition:
                 description: |-
-                  Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates
-                  and data without further settings, and `postgresql` in `protects.databases` means the engine.
-                  A field that is set still wins. `firebreak check --show-policies` prints the result.
+                  With `2027`, the policy starts from the limits of the baseline, and guards chaos, maintenance, updates
+                  and data. A field that is set still wins. Without it, the policy adds only what it says.
+                  `firebreak check --show-policies` prints the result.
                 enum:
                 - 2027
                 type: integer
               enforcement:
-                default: Deny
                 description: |-
                   Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
                   `Audit` only records it. Defaults to `Deny`.
@@ -667,7 +661,6 @@ spec:
                 - Audit
                 type: string
               limits:
-                default: {}
                 description: Limits on chaos that affects the protected pods.
                 properties:
                   accounts:
@@ -793,7 +786,6 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           onUnknown:
-                            default: Deny
                             description: >-
                               Action to take if the backup status of the database is unknown. Defaults to
                               `Deny`.
@@ -833,7 +825,6 @@ spec:
                         minimum: 1.0
                         type: integer
                       primary:
-                        default: Never
                         description: |-
                           Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
                           `quorum` applies instead. If there is a single primary but it cannot be identified, every
@@ -851,7 +842,6 @@ spec:
                         - WithHealthyStandby
                         type: string
                       quorum:
-                        default: Keep
                         description: |-
                           Whether a database that needs a majority of members, or a number of standbys, to serve must
                           keep them in the worst case. Defaults to `Keep`.
@@ -860,7 +850,7 @@ spec:
                         - Ignore
                         type: string
                       state:
-                        description: State that a database must be in before it may be hit. Defaults to `Any`.
+                        description: State that a database must be in before it may be hit. Defaults to `Healthy`.
                         enum:
                         - Healthy
                         - Any
@@ -868,7 +858,7 @@ spec:
                       writeStalls:
                         description: |-
                           Action to take if a fault can block commits although quorum is kept, as isolating a synchronous
-                          standby does. Defaults to `Warn`.
+                          standby does. Defaults to `Deny`.
                         enum:
                         - Warn
                         - Deny
@@ -989,7 +979,6 @@ spec:
                         minLength: 1
                         type: string
                       scope:
-                        default: Either
                         description: "Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`."
                         enum:
                         - Namespace
@@ -1020,9 +1009,9 @@ spec:
                 type: object
               matchConditions:
                 description: |-
-                  CEL conditions that must all be true for the policy, including its limits, to apply. They
-                  have the same inputs as rules, except for `variables`. A condition that fails to evaluate is
-                  a violation, unless another one is false.
+                  CEL conditions that must all be true for the policy to apply to chaos. Its guards on maintenance,
+                  updates and data do not depend on them. They have the same inputs as rules, except for `variables`.
+                  A condition that fails to evaluate is a violation, unless another one is false.
                 items:
                   description: A CEL condition that determines whether a policy applies.
                   properties:
@@ -1050,13 +1039,12 @@ spec:
                 description: |-
                   Action to take when chaos that is already live comes to violate the policy, for example
                   because another member fails: `Report` emits an Event, a metric and an audit finding, and
-                  `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
+                  `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Abort`.
                 enum:
                 - Report
                 - Abort
                 type: string
               protects:
-                default: {}
                 description: |-
                   Selects the pods that the policy protects. Matching uses the affected pods, never the
                   namespace of the chaos object. Defaults to all pods.
@@ -1065,8 +1053,8 @@ spec:
                     description: |-
                       Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
                       the API group, `Cluster.postgresql.cnpg.io`, or of these profiles or engines, such as
-                      `vault`. Without an edition, `postgresql` is the kind of Zalando's operator, and not the engine. Use `StatefulSet` for databases that are recognized without an operator, and `*`
-                      for all databases. If unset, both databases and other workloads are protected.
+                      `vault` or `postgresql`. Use `StatefulSet` for databases that are recognized without an operator, and
+                      `*` for all databases. If unset, both databases and other workloads are protected.
                     items:
                       type: string
                     maxItems: 64
@@ -1264,15 +1252,15 @@ spec:
                     type: array
                 type: object
               updates:
-                description: >-
-                  Rules for updates, and for other requests that leave a protected database worse
-                  off.
+                description: |-
+                  Rules for updates, and for other requests that leave a protected database worse off. Without this
+                  section, a policy only warns of those.
                 properties:
                   whenHarmful:
                     description: |-
                       Action to take on an unconfirmed request after which a database would not serve, not start again,
                       lose its data or lose its backups. What is plainly meant, such as a pause, only ever gets a warning.
-                      Defaults to `Warn`.
+                      Defaults to `Deny`.
                     enum:
                     - Warn
                     - Deny
@@ -1370,13 +1358,11 @@ spec:
                           maxLength: 40
                           type: string
                         fromDatabaseBackups:
-                          default: false
                           description: |-
                             If true, the blackout is in effect while a backup is due to be running according to the
                             database's own backup schedules.
                           type: boolean
                         haltRunning:
-                          default: false
                           description: If true, experiments that are running when the blackout starts are stopped.
                           type: boolean
                         name:
@@ -1417,9 +1403,6 @@ spec:
                     type: string
                 type: object
             type: object
-            x-kubernetes-validations:
-            - message: deletions.require must be set in a policy without an edition
-              rule: has(self.edition) || !has(self.deletions) || has(self.deletions.require)
           status:
             description: Observed state of a BlastRadiusPolicy.
             properties:
@@ -2338,12 +2321,10 @@ spec:
                 maxLength: 40
                 type: string
               stopped:
-                default: 0
                 description: Number of runs and other chaos objects that have stopped.
                 minimum: 0.0
                 type: integer
               stopping:
-                default: 0
                 description: Number of runs and other chaos objects that have not stopped yet.
                 minimum: 0.0
                 type: integer
@@ -2699,7 +2680,6 @@ spec:
               happened.
             properties:
               abort:
-                default: false
                 description: Set to true to abort the run.
                 type: boolean
               approvedBy:
@@ -2710,7 +2690,6 @@ spec:
                 minLength: 1
                 type: string
               dryRun:
-                default: false
                 description: If true, all checks are performed but nothing is injected.
                 type: boolean
               experiment:
@@ -2722,7 +2701,6 @@ spec:
                 description: Snapshot of the experiment's spec when the run was created. Set by firebreak.
                 properties:
                   approval:
-                    default: Never
                     description: |-
                       Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
                       to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
@@ -2733,12 +2711,9 @@ spec:
                     - Required
                     type: string
                   backup:
-                    default:
-                      before: Never
                     description: Backup requirements before injection. Only for databases.
                     properties:
                       before:
-                        default: Never
                         description: |-
                           Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
                           `maxAge`) or `Always`. Defaults to `Never`.
@@ -2757,7 +2732,6 @@ spec:
                         type: string
                     type: object
                   concurrency:
-                    default: Forbid
                     description: |-
                       Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
                       aborts the open run and starts a new one once it has closed, if that is within the starting
@@ -2805,7 +2779,6 @@ spec:
                     minLength: 1
                     type: string
                   history:
-                    default: {}
                     description: Number of closed runs to retain.
                     properties:
                       failed:
@@ -2875,7 +2848,6 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           evict:
-                            default: false
                             description: |-
                               Whether to also evict the pods of the database or workload from these nodes. Defaults to
                               false, which only prevents new pods from being scheduled there.
@@ -2894,7 +2866,6 @@ spec:
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           direction:
-                            default: Both
                             description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                             enum:
                             - Ingress
@@ -2925,7 +2896,6 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           how:
-                            default: Delete
                             description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                             enum:
                             - Delete
@@ -3068,7 +3038,6 @@ spec:
                                 minimum: 1.0
                                 type: integer
                               mode:
-                                default: Read
                                 description: |-
                                   `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                   `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -3095,7 +3064,6 @@ spec:
                                 minLength: 1
                                 type: string
                               tls:
-                                default: Verify
                                 description: |-
                                   `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                   verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -3217,7 +3185,6 @@ spec:
                         type: number
                     type: object
                   preflight:
-                    default: {}
                     description: Checks that must pass before the fault is injected.
                     properties:
                       maxLag:
@@ -3292,7 +3259,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 member:
-                                  default: Replicas
                                   description: |-
                                     Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                     ready member by name with that role is used.
@@ -3608,7 +3574,6 @@ spec:
                                   minimum: 1.0
                                   type: integer
                                 mode:
-                                  default: Read
                                   description: |-
                                     `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                     `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -3635,7 +3600,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 tls:
-                                  default: Verify
                                   description: |-
                                     `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                     verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -3696,7 +3660,6 @@ spec:
                         type: string
                     type: object
                   recovery:
-                    default: {}
                     description: Criteria and deadline for recovery.
                     properties:
                       deadline:
@@ -3786,7 +3749,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 member:
-                                  default: Replicas
                                   description: |-
                                     Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                     ready member by name with that role is used.
@@ -4102,7 +4064,6 @@ spec:
                                   minimum: 1.0
                                   type: integer
                                 mode:
-                                  default: Read
                                   description: |-
                                     `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                     `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -4129,7 +4090,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 tls:
-                                  default: Verify
                                   description: |-
                                     `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                     verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -4188,7 +4148,6 @@ spec:
                         type: string
                     type: object
                   safety:
-                    default: {}
                     description: |-
                       Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
                       the run if the fault is over.
@@ -4404,7 +4363,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 member:
-                                  default: Replicas
                                   description: |-
                                     Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                     ready member by name with that role is used.
@@ -4720,7 +4678,6 @@ spec:
                                   minimum: 1.0
                                   type: integer
                                 mode:
-                                  default: Read
                                   description: |-
                                     `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                     `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -4747,7 +4704,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 tls:
-                                  default: Verify
                                   description: |-
                                     `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                     verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -4835,11 +4791,9 @@ spec:
                     minimum: 0.0
                     type: integer
                   suspend:
-                    default: false
                     description: If true, ticks do not start runs.
                     type: boolean
                   targets:
-                    default: Replicas
                     description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                     enum:
                     - Replicas
@@ -4904,13 +4858,15 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: experiment and dryRun are immutable; create a new run
-              rule: self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun
+              rule: >-
+                self.experiment == oldSelf.experiment && (has(self.dryRun) && self.dryRun) ==
+                (has(oldSelf.dryRun) && oldSelf.dryRun)
             - message: tick is immutable once set; create a new run
               rule: "!has(oldSelf.tick) || has(self.tick) && self.tick == oldSelf.tick"
             - message: frozen is immutable once set
               rule: "!has(oldSelf.frozen) || has(self.frozen) && self.frozen == oldSelf.frozen"
             - message: abort cannot be unset
-              rule: "!oldSelf.abort || self.abort"
+              rule: "!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort"
           status:
             description: Observed state of a run.
             properties:
@@ -4945,15 +4901,12 @@ spec:
                       description: Namespace of the pod.
                       type: string
                     primary:
-                      default: false
                       description: Whether the pod was, or may have been, the primary.
                       type: boolean
                     ready:
-                      default: false
                       description: Whether the pod was ready.
                       type: boolean
                     restarts:
-                      default: 0
                       description: Total restart count of the pod's containers.
                       minimum: 0.0
                       type: integer
@@ -5074,7 +5027,6 @@ spec:
                     - downtimeSeconds
                     type: object
                   starvedSeconds:
-                    default: 0.0
                     description: >-
                       Time for which firebreak itself did not get to run. The downtime may be too
                       high by as much.
@@ -5098,7 +5050,6 @@ spec:
                         format: double
                         type: number
                       membersCompared:
-                        default: 0
                         description: Number of members whose rows were compared after recovery.
                         minimum: 0.0
                         type: integer
@@ -5248,7 +5199,6 @@ spec:
                 - Error
                 type: string
               phase:
-                default: Pending
                 description: Current phase. Phases only advance, from `Pending` to `Closed`.
                 enum:
                 - Pending
@@ -5277,7 +5227,6 @@ spec:
                       description: Node that the pod ran on.
                       type: string
                     primary:
-                      default: false
                       description: Whether the pod was, or may have been, the primary when it was chosen.
                       type: boolean
                     uid:
@@ -5626,7 +5575,6 @@ spec:
                       description: API version of the object, including the group.
                       type: string
                     done:
-                      default: false
                       description: Whether the object was observed to be back in its original state.
                       type: boolean
                     kind:
@@ -5959,7 +5907,6 @@ spec:
                 minimum: 0.0
                 type: integer
               suspend:
-                default: false
                 description: If true, the suite starts no runs.
                 type: boolean
             required:
@@ -6147,7 +6094,6 @@ spec:
                 minimum: 0.0
                 type: integer
               overdue:
-                default: 0
                 description: |-
                   Number of databases that have been unproven for longer than `every`, or whose last three runs of a
                   step proved nothing. They are among the three counts above.
@@ -6508,7 +6454,6 @@ spec:
                   description: The requests of one user for one object that were denied for the same reasons.
                   properties:
                     audit:
-                      default: false
                       description: True if the requests were admitted only because the policies are in Audit mode.
                       type: boolean
                     count:
@@ -6529,24 +6474,20 @@ spec:
                       maxLength: 40
                       type: string
                     message:
-                      default: ""
                       description: Start of the message for the last request.
                       type: string
                     name:
                       description: Name of the object.
                       type: string
                     namespace:
-                      default: ""
                       description: Namespace of the object, if it has one.
                       type: string
                     policies:
-                      default: []
                       description: Names of the violated policies.
                       items:
                         type: string
                       type: array
                     reasons:
-                      default: []
                       description: Reasons of the violations.
                       items:
                         type: string
@@ -6564,7 +6505,6 @@ spec:
                   type: object
                 type: array
               dropped:
-                default: 0
                 description: >-
                   Number of denied requests that are not in `denials`, because there were too
                   many.
@@ -6638,7 +6578,6 @@ spec:
                       description: Name of the user who approved the run.
                       type: string
                     conclusive:
-                      default: false
                       description: |-
                         True if the outcome says whether the target recovers. A run that was skipped, was stopped by
                         a user, or passed without a verified fault does not.
@@ -6651,7 +6590,6 @@ spec:
                       description: Name of its SanctionedExperiment.
                       type: string
                     fault:
-                      default: ""
                       description: Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
                       type: string
                     name:
@@ -6674,7 +6612,6 @@ spec:
                       description: True if the run targeted a pod that was known to be the primary.
                       type: boolean
                     reason:
-                      default: ""
                       description: Machine-readable reason for the outcome.
                       type: string
                     recoveryMilliseconds:
@@ -6929,7 +6866,6 @@ spec:
                 maxLength: 40
                 type: string
               dropped:
-                default: 0
                 description: Number of notifications that were rejected, or not delivered within a day.
                 minimum: 0.0
                 type: integer
@@ -6937,7 +6873,6 @@ spec:
                 description: Error of the last attempt, if it failed.
                 type: string
               failures:
-                default: 0
                 description: Number of consecutive failed attempts.
                 minimum: 0.0
                 type: integer
@@ -6971,7 +6906,6 @@ spec:
                       description: Human-readable description.
                       type: string
                     namespaces:
-                      default: []
                       description: Namespaces that the event concerns. Empty if it concerns all.
                       items:
                         type: string
@@ -7283,7 +7217,6 @@ spec:
             description: "An experiment that may run unattended: its fault, target, schedule and safety checks."
             properties:
               approval:
-                default: Never
                 description: |-
                   Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
                   to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
@@ -7294,12 +7227,9 @@ spec:
                 - Required
                 type: string
               backup:
-                default:
-                  before: Never
                 description: Backup requirements before injection. Only for databases.
                 properties:
                   before:
-                    default: Never
                     description: |-
                       Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
                       `maxAge`) or `Always`. Defaults to `Never`.
@@ -7318,7 +7248,6 @@ spec:
                     type: string
                 type: object
               concurrency:
-                default: Forbid
                 description: |-
                   Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
                   aborts the open run and starts a new one once it has closed, if that is within the starting
@@ -7366,7 +7295,6 @@ spec:
                 minLength: 1
                 type: string
               history:
-                default: {}
                 description: Number of closed runs to retain.
                 properties:
                   failed:
@@ -7436,7 +7364,6 @@ spec:
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       evict:
-                        default: false
                         description: |-
                           Whether to also evict the pods of the database or workload from these nodes. Defaults to
                           false, which only prevents new pods from being scheduled there.
@@ -7455,7 +7382,6 @@ spec:
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       direction:
-                        default: Both
                         description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                         enum:
                         - Ingress
@@ -7486,7 +7412,6 @@ spec:
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       how:
-                        default: Delete
                         description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                         enum:
                         - Delete
@@ -7629,7 +7554,6 @@ spec:
                             minimum: 1.0
                             type: integer
                           mode:
-                            default: Read
                             description: |-
                               `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                               `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -7656,7 +7580,6 @@ spec:
                             minLength: 1
                             type: string
                           tls:
-                            default: Verify
                             description: |-
                               `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                               verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -7778,7 +7701,6 @@ spec:
                     type: number
                 type: object
               preflight:
-                default: {}
                 description: Checks that must pass before the fault is injected.
                 properties:
                   maxLag:
@@ -7853,7 +7775,6 @@ spec:
                               minLength: 1
                               type: string
                             member:
-                              default: Replicas
                               description: |-
                                 Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                 ready member by name with that role is used.
@@ -8169,7 +8090,6 @@ spec:
                               minimum: 1.0
                               type: integer
                             mode:
-                              default: Read
                               description: |-
                                 `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                 `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -8196,7 +8116,6 @@ spec:
                               minLength: 1
                               type: string
                             tls:
-                              default: Verify
                               description: |-
                                 `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                 verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -8257,7 +8176,6 @@ spec:
                     type: string
                 type: object
               recovery:
-                default: {}
                 description: Criteria and deadline for recovery.
                 properties:
                   deadline:
@@ -8347,7 +8265,6 @@ spec:
                               minLength: 1
                               type: string
                             member:
-                              default: Replicas
                               description: |-
                                 Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                 ready member by name with that role is used.
@@ -8663,7 +8580,6 @@ spec:
                               minimum: 1.0
                               type: integer
                             mode:
-                              default: Read
                               description: |-
                                 `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                 `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -8690,7 +8606,6 @@ spec:
                               minLength: 1
                               type: string
                             tls:
-                              default: Verify
                               description: |-
                                 `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                 verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -8749,7 +8664,6 @@ spec:
                     type: string
                 type: object
               safety:
-                default: {}
                 description: |-
                   Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
                   the run if the fault is over.
@@ -8965,7 +8879,6 @@ spec:
                               minLength: 1
                               type: string
                             member:
-                              default: Replicas
                               description: |-
                                 Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                 ready member by name with that role is used.
@@ -9281,7 +9194,6 @@ spec:
                               minimum: 1.0
                               type: integer
                             mode:
-                              default: Read
                               description: |-
                                 `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                 `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -9308,7 +9220,6 @@ spec:
                               minLength: 1
                               type: string
                             tls:
-                              default: Verify
                               description: |-
                                 `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                 verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -9396,11 +9307,9 @@ spec:
                 minimum: 0.0
                 type: integer
               suspend:
-                default: false
                 description: If true, ticks do not start runs.
                 type: boolean
               targets:
-                default: Replicas
                 description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                 enum:
                 - Replicas
@@ -9498,7 +9407,6 @@ spec:
                   type: object
                 type: array
               consecutiveFailures:
-                default: 0
                 description: Number of consecutive failed runs.
                 minimum: 0.0
                 type: integer
@@ -9546,7 +9454,6 @@ spec:
                   injected.
                 type: boolean
               missedTicks:
-                default: 0
                 description: Number of ticks that were missed while the controller was not running.
                 minimum: 0.0
                 type: integer
@@ -9882,6 +9789,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -10070,6 +9978,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -11027,6 +10936,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -11215,6 +11125,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -11579,6 +11490,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -11767,6 +11679,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -12162,6 +12075,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -12361,6 +12275,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -12744,6 +12659,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -12943,6 +12859,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -13342,6 +13259,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -13541,6 +13459,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups
@@ -14058,6 +13977,7 @@ rules:
   - k8s.mariadb.com
   resources:
   - backups
+  - databases
   - mariadbs
   - maxscales
   - physicalbackups
@@ -14270,6 +14190,7 @@ rules:
   resources:
   - backups
   - clusters
+  - databases
   - failoverquorums
   - poolers
   - scheduledbackups

@@ -48,7 +48,6 @@ spec:
               BackupDefaults match a database, the most specific one is used.
             properties:
               allowRestart:
-                default: false
                 description: |-
                   Allows adding backups on update even if the operator then restarts the database. Defaults to
                   false.
@@ -126,7 +125,6 @@ spec:
                   operators, the key is the operator release.
                 type: object
               jitterMinutes:
-                default: 0
                 description: |-
                   Maximum number of minutes by which a schedule is shifted within its hour, so that backups do
                   not all start at once. The shift is derived from the namespace and name of the database.
@@ -134,7 +132,6 @@ spec:
                 minimum: 0.0
                 type: integer
               missingSecret:
-                default: Skip
                 description: >-
                   Action to take if the storage Secret does not exist or lacks a key. Defaults to
                   `Skip`.
@@ -143,7 +140,6 @@ spec:
                 - Inject
                 type: string
               onUpdate:
-                default: Never
                 description: |-
                   Whether backups are also added when an existing database without backups is updated.
                   Defaults to `Never`: only databases that are created after these defaults get them, on

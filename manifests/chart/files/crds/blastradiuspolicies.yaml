@@ -46,9 +46,9 @@ spec:
               applies, so the strictest one wins.
             properties:
               deletions:
-                description: >-
-                  Rules for requests that destroy the data of protected databases. They need
-                  `guardData`.
+                description: |-
+                  Rules for requests that destroy the data of protected databases. A policy guards that data if it
+                  has this section, even an empty one.
                 properties:
                   enforcement:
                     description: >-
@@ -62,12 +62,12 @@ spec:
                   evenIfDataStays:
                     description: >-
                       If true, `require` also applies to the deletion of a database whose claims or
-                      volumes stay.
+                      volumes stay. Defaults to true.
                     type: boolean
                   keepVolumes:
                     description: |-
                       If true, firebreak sets the volumes of the databases to `Retain`, so that `firebreak undelete` can bring them
-                      back. This needs the chart value `rbac.keepVolumes`.
+                      back. It does so in Audit mode too. Defaults to true.
                     type: boolean
                   maxBackupAge:
                     description: Age up to which a backup counts as recent. Defaults to `26h`.
@@ -76,15 +76,15 @@ spec:
                     type: string
                   maxConfirmationAge:
                     description: >-
-                      Age at which a confirmation lapses. If set, a confirmation in the database's
-                      first manifest is ignored.
+                      Age at which a confirmation lapses. One in the database's first manifest is
+                      ignored. Defaults to `24h`.
                     maxLength: 32
                     pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                     type: string
                   require:
                     description: |-
                       `Backup` admits a request if a recent backup would outlive it, or if the loss is confirmed.
-                      `Confirmation` admits it only if the loss is confirmed. Required, unless the policy has an edition.
+                      `Confirmation` admits it only if the loss is confirmed. Defaults to `Confirmation`.
                     enum:
                     - Backup
                     - Confirmation
@@ -96,14 +96,14 @@ spec:
                     type: boolean
                 type: object
               drains:
-                description: >-
-                  Rules for evictions and deletions of the members of protected databases. They
-                  need `guardPods`.
+                description: |-
+                  Rules for evictions and deletions of the members of protected databases. A policy guards those if
+                  it has this section, even an empty one, or limits for databases.
                 properties:
                   judgeAs:
                     description: |-
                       `Maintenance` asks only whether the database keeps serving and keeps its data, one member at a
-                      time. `Chaos` applies every limit, window and rule of the policy. Defaults to `Chaos`.
+                      time. `Chaos` applies every limit, window, rule and match condition of the policy. Defaults to `Maintenance`.
                     enum:
                     - Chaos
                     - Maintenance
@@ -111,10 +111,9 @@ spec:
                   judgeAutoscalers:
                     description: |-
                       If true, evictions by autoscalers and node managers in any namespace are judged too, such as
-                      those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`.
+                      those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`. Defaults to true.
                     type: boolean
                   whenStuck:
-                    default: Warn
                     description: |-
                       Action to take if neither a retry nor a switchover can make an eviction satisfy the limits, as
                       with a single member. `Deny` blocks the drain. Defaults to `Warn`.
@@ -125,14 +124,13 @@ spec:
                 type: object
               edition:
                 description: |-
-                  Selects the defaults of the other fields. With `2027`, a policy guards chaos, maintenance, updates
-                  and data without further settings, and `postgresql` in `protects.databases` means the engine.
-                  A field that is set still wins. `firebreak check --show-policies` prints the result.
+                  With `2027`, the policy starts from the limits of the baseline, and guards chaos, maintenance, updates
+                  and data. A field that is set still wins. Without it, the policy adds only what it says.
+                  `firebreak check --show-policies` prints the result.
                 enum:
                 - 2027
                 type: integer
               enforcement:
-                default: Deny
                 description: |-
                   Action to take on a violation: `Deny` rejects the request, `Warn` returns a warning, and
                   `Audit` only records it. Defaults to `Deny`.
@@ -142,7 +140,6 @@ spec:
                 - Audit
                 type: string
               limits:
-                default: {}
                 description: Limits on chaos that affects the protected pods.
                 properties:
                   accounts:
@@ -268,7 +265,6 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           onUnknown:
-                            default: Deny
                             description: >-
                               Action to take if the backup status of the database is unknown. Defaults to
                               `Deny`.
@@ -308,7 +304,6 @@ spec:
                         minimum: 1.0
                         type: integer
                       primary:
-                        default: Never
                         description: |-
                           Whether the primary may be hit. Defaults to `Never`. If every member accepts writes,
                           `quorum` applies instead. If there is a single primary but it cannot be identified, every
@@ -326,7 +321,6 @@ spec:
                         - WithHealthyStandby
                         type: string
                       quorum:
-                        default: Keep
                         description: |-
                           Whether a database that needs a majority of members, or a number of standbys, to serve must
                           keep them in the worst case. Defaults to `Keep`.
@@ -335,7 +329,7 @@ spec:
                         - Ignore
                         type: string
                       state:
-                        description: State that a database must be in before it may be hit. Defaults to `Any`.
+                        description: State that a database must be in before it may be hit. Defaults to `Healthy`.
                         enum:
                         - Healthy
                         - Any
@@ -343,7 +337,7 @@ spec:
                       writeStalls:
                         description: |-
                           Action to take if a fault can block commits although quorum is kept, as isolating a synchronous
-                          standby does. Defaults to `Warn`.
+                          standby does. Defaults to `Deny`.
                         enum:
                         - Warn
                         - Deny
@@ -464,7 +458,6 @@ spec:
                         minLength: 1
                         type: string
                       scope:
-                        default: Either
                         description: "Objects that must have the label: `Namespace`, `Pod` or `Either`. Defaults to `Either`."
                         enum:
                         - Namespace
@@ -495,9 +488,9 @@ spec:
                 type: object
               matchConditions:
                 description: |-
-                  CEL conditions that must all be true for the policy, including its limits, to apply. They
-                  have the same inputs as rules, except for `variables`. A condition that fails to evaluate is
-                  a violation, unless another one is false.
+                  CEL conditions that must all be true for the policy to apply to chaos. Its guards on maintenance,
+                  updates and data do not depend on them. They have the same inputs as rules, except for `variables`.
+                  A condition that fails to evaluate is a violation, unless another one is false.
                 items:
                   description: A CEL condition that determines whether a policy applies.
                   properties:
@@ -525,13 +518,12 @@ spec:
                 description: |-
                   Action to take when chaos that is already live comes to violate the policy, for example
                   because another member fails: `Report` emits an Event, a metric and an audit finding, and
-                  `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Report`.
+                  `Abort` also stops the chaos. Only applies with the enforcement `Deny`. Defaults to `Abort`.
                 enum:
                 - Report
                 - Abort
                 type: string
               protects:
-                default: {}
                 description: |-
                   Selects the pods that the policy protects. Matching uses the affected pods, never the
                   namespace of the chaos object. Defaults to all pods.
@@ -540,8 +532,8 @@ spec:
                     description: |-
                       Restricts the policy to databases of these kinds, such as `PerconaXtraDBCluster` or, with
                       the API group, `Cluster.postgresql.cnpg.io`, or of these profiles or engines, such as
-                      `vault`. Without an edition, `postgresql` is the kind of Zalando's operator, and not the engine. Use `StatefulSet` for databases that are recognized without an operator, and `*`
-                      for all databases. If unset, both databases and other workloads are protected.
+                      `vault` or `postgresql`. Use `StatefulSet` for databases that are recognized without an operator, and
+                      `*` for all databases. If unset, both databases and other workloads are protected.
                     items:
                       type: string
                     maxItems: 64
@@ -739,15 +731,15 @@ spec:
                     type: array
                 type: object
               updates:
-                description: >-
-                  Rules for updates, and for other requests that leave a protected database worse
-                  off.
+                description: |-
+                  Rules for updates, and for other requests that leave a protected database worse off. Without this
+                  section, a policy only warns of those.
                 properties:
                   whenHarmful:
                     description: |-
                       Action to take on an unconfirmed request after which a database would not serve, not start again,
                       lose its data or lose its backups. What is plainly meant, such as a pause, only ever gets a warning.
-                      Defaults to `Warn`.
+                      Defaults to `Deny`.
                     enum:
                     - Warn
                     - Deny
@@ -845,13 +837,11 @@ spec:
                           maxLength: 40
                           type: string
                         fromDatabaseBackups:
-                          default: false
                           description: |-
                             If true, the blackout is in effect while a backup is due to be running according to the
                             database's own backup schedules.
                           type: boolean
                         haltRunning:
-                          default: false
                           description: If true, experiments that are running when the blackout starts are stopped.
                           type: boolean
                         name:
@@ -892,9 +882,6 @@ spec:
                     type: string
                 type: object
             type: object
-            x-kubernetes-validations:
-            - message: deletions.require must be set in a policy without an edition
-              rule: has(self.edition) || !has(self.deletions) || has(self.deletions.require)
           status:
             description: Observed state of a BlastRadiusPolicy.
             properties:

@@ -207,12 +207,10 @@ spec:
                 maxLength: 40
                 type: string
               stopped:
-                default: 0
                 description: Number of runs and other chaos objects that have stopped.
                 minimum: 0.0
                 type: integer
               stopping:
-                default: 0
                 description: Number of runs and other chaos objects that have not stopped yet.
                 minimum: 0.0
                 type: integer

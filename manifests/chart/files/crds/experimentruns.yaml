@@ -60,7 +60,6 @@ spec:
               happened.
             properties:
               abort:
-                default: false
                 description: Set to true to abort the run.
                 type: boolean
               approvedBy:
@@ -71,7 +70,6 @@ spec:
                 minLength: 1
                 type: string
               dryRun:
-                default: false
                 description: If true, all checks are performed but nothing is injected.
                 type: boolean
               experiment:
@@ -83,7 +81,6 @@ spec:
                 description: Snapshot of the experiment's spec when the run was created. Set by firebreak.
                 properties:
                   approval:
-                    default: Never
                     description: |-
                       Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
                       to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
@@ -94,12 +91,9 @@ spec:
                     - Required
                     type: string
                   backup:
-                    default:
-                      before: Never
                     description: Backup requirements before injection. Only for databases.
                     properties:
                       before:
-                        default: Never
                         description: |-
                           Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
                           `maxAge`) or `Always`. Defaults to `Never`.
@@ -118,7 +112,6 @@ spec:
                         type: string
                     type: object
                   concurrency:
-                    default: Forbid
                     description: |-
                       Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
                       aborts the open run and starts a new one once it has closed, if that is within the starting
@@ -166,7 +159,6 @@ spec:
                     minLength: 1
                     type: string
                   history:
-                    default: {}
                     description: Number of closed runs to retain.
                     properties:
                       failed:
@@ -236,7 +228,6 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           evict:
-                            default: false
                             description: |-
                               Whether to also evict the pods of the database or workload from these nodes. Defaults to
                               false, which only prevents new pods from being scheduled there.
@@ -255,7 +246,6 @@ spec:
                             pattern: ^([0-9]|[1-9][0-9]|100)%$
                             x-kubernetes-int-or-string: true
                           direction:
-                            default: Both
                             description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                             enum:
                             - Ingress
@@ -286,7 +276,6 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                             type: string
                           how:
-                            default: Delete
                             description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                             enum:
                             - Delete
@@ -429,7 +418,6 @@ spec:
                                 minimum: 1.0
                                 type: integer
                               mode:
-                                default: Read
                                 description: |-
                                   `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                   `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -456,7 +444,6 @@ spec:
                                 minLength: 1
                                 type: string
                               tls:
-                                default: Verify
                                 description: |-
                                   `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                   verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -578,7 +565,6 @@ spec:
                         type: number
                     type: object
                   preflight:
-                    default: {}
                     description: Checks that must pass before the fault is injected.
                     properties:
                       maxLag:
@@ -653,7 +639,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 member:
-                                  default: Replicas
                                   description: |-
                                     Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                     ready member by name with that role is used.
@@ -969,7 +954,6 @@ spec:
                                   minimum: 1.0
                                   type: integer
                                 mode:
-                                  default: Read
                                   description: |-
                                     `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                     `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -996,7 +980,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 tls:
-                                  default: Verify
                                   description: |-
                                     `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                     verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -1057,7 +1040,6 @@ spec:
                         type: string
                     type: object
                   recovery:
-                    default: {}
                     description: Criteria and deadline for recovery.
                     properties:
                       deadline:
@@ -1147,7 +1129,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 member:
-                                  default: Replicas
                                   description: |-
                                     Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                     ready member by name with that role is used.
@@ -1463,7 +1444,6 @@ spec:
                                   minimum: 1.0
                                   type: integer
                                 mode:
-                                  default: Read
                                   description: |-
                                     `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                     `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -1490,7 +1470,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 tls:
-                                  default: Verify
                                   description: |-
                                     `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                     verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -1549,7 +1528,6 @@ spec:
                         type: string
                     type: object
                   safety:
-                    default: {}
                     description: |-
                       Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
                       the run if the fault is over.
@@ -1765,7 +1743,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 member:
-                                  default: Replicas
                                   description: |-
                                     Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                     ready member by name with that role is used.
@@ -2081,7 +2058,6 @@ spec:
                                   minimum: 1.0
                                   type: integer
                                 mode:
-                                  default: Read
                                   description: |-
                                     `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                     `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -2108,7 +2084,6 @@ spec:
                                   minLength: 1
                                   type: string
                                 tls:
-                                  default: Verify
                                   description: |-
                                     `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                     verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -2196,11 +2171,9 @@ spec:
                     minimum: 0.0
                     type: integer
                   suspend:
-                    default: false
                     description: If true, ticks do not start runs.
                     type: boolean
                   targets:
-                    default: Replicas
                     description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                     enum:
                     - Replicas
@@ -2265,13 +2238,15 @@ spec:
             type: object
             x-kubernetes-validations:
             - message: experiment and dryRun are immutable; create a new run
-              rule: self.experiment == oldSelf.experiment && self.dryRun == oldSelf.dryRun
+              rule: >-
+                self.experiment == oldSelf.experiment && (has(self.dryRun) && self.dryRun) ==
+                (has(oldSelf.dryRun) && oldSelf.dryRun)
             - message: tick is immutable once set; create a new run
               rule: "!has(oldSelf.tick) || has(self.tick) && self.tick == oldSelf.tick"
             - message: frozen is immutable once set
               rule: "!has(oldSelf.frozen) || has(self.frozen) && self.frozen == oldSelf.frozen"
             - message: abort cannot be unset
-              rule: "!oldSelf.abort || self.abort"
+              rule: "!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort"
           status:
             description: Observed state of a run.
             properties:
@@ -2306,15 +2281,12 @@ spec:
                       description: Namespace of the pod.
                       type: string
                     primary:
-                      default: false
                       description: Whether the pod was, or may have been, the primary.
                       type: boolean
                     ready:
-                      default: false
                       description: Whether the pod was ready.
                       type: boolean
                     restarts:
-                      default: 0
                       description: Total restart count of the pod's containers.
                       minimum: 0.0
                       type: integer
@@ -2435,7 +2407,6 @@ spec:
                     - downtimeSeconds
                     type: object
                   starvedSeconds:
-                    default: 0.0
                     description: >-
                       Time for which firebreak itself did not get to run. The downtime may be too
                       high by as much.
@@ -2459,7 +2430,6 @@ spec:
                         format: double
                         type: number
                       membersCompared:
-                        default: 0
                         description: Number of members whose rows were compared after recovery.
                         minimum: 0.0
                         type: integer
@@ -2609,7 +2579,6 @@ spec:
                 - Error
                 type: string
               phase:
-                default: Pending
                 description: Current phase. Phases only advance, from `Pending` to `Closed`.
                 enum:
                 - Pending
@@ -2638,7 +2607,6 @@ spec:
                       description: Node that the pod ran on.
                       type: string
                     primary:
-                      default: false
                       description: Whether the pod was, or may have been, the primary when it was chosen.
                       type: boolean
                     uid:
@@ -2987,7 +2955,6 @@ spec:
                       description: API version of the object, including the group.
                       type: string
                     done:
-                      default: false
                       description: Whether the object was observed to be back in its original state.
                       type: boolean
                     kind:

@@ -210,7 +210,6 @@ spec:
                 minimum: 0.0
                 type: integer
               suspend:
-                default: false
                 description: If true, the suite starts no runs.
                 type: boolean
             required:
@@ -398,7 +397,6 @@ spec:
                 minimum: 0.0
                 type: integer
               overdue:
-                default: 0
                 description: |-
                   Number of databases that have been unproven for longer than `every`, or whose last three runs of a
                   step proved nothing. They are among the three counts above.

@@ -323,7 +323,6 @@ spec:
                   description: The requests of one user for one object that were denied for the same reasons.
                   properties:
                     audit:
-                      default: false
                       description: True if the requests were admitted only because the policies are in Audit mode.
                       type: boolean
                     count:
@@ -344,24 +343,20 @@ spec:
                       maxLength: 40
                       type: string
                     message:
-                      default: ""
                       description: Start of the message for the last request.
                       type: string
                     name:
                       description: Name of the object.
                       type: string
                     namespace:
-                      default: ""
                       description: Namespace of the object, if it has one.
                       type: string
                     policies:
-                      default: []
                       description: Names of the violated policies.
                       items:
                         type: string
                       type: array
                     reasons:
-                      default: []
                       description: Reasons of the violations.
                       items:
                         type: string
@@ -379,7 +374,6 @@ spec:
                   type: object
                 type: array
               dropped:
-                default: 0
                 description: >-
                   Number of denied requests that are not in `denials`, because there were too
                   many.
@@ -453,7 +447,6 @@ spec:
                       description: Name of the user who approved the run.
                       type: string
                     conclusive:
-                      default: false
                       description: |-
                         True if the outcome says whether the target recovers. A run that was skipped, was stopped by
                         a user, or passed without a verified fault does not.
@@ -466,7 +459,6 @@ spec:
                       description: Name of its SanctionedExperiment.
                       type: string
                     fault:
-                      default: ""
                       description: Action of the first fault, such as `PodKill`, or `Restore` for a restore drill.
                       type: string
                     name:
@@ -489,7 +481,6 @@ spec:
                       description: True if the run targeted a pod that was known to be the primary.
                       type: boolean
                     reason:
-                      default: ""
                       description: Machine-readable reason for the outcome.
                       type: string
                     recoveryMilliseconds:

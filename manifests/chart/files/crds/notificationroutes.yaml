@@ -191,7 +191,6 @@ spec:
                 maxLength: 40
                 type: string
               dropped:
-                default: 0
                 description: Number of notifications that were rejected, or not delivered within a day.
                 minimum: 0.0
                 type: integer
@@ -199,7 +198,6 @@ spec:
                 description: Error of the last attempt, if it failed.
                 type: string
               failures:
-                default: 0
                 description: Number of consecutive failed attempts.
                 minimum: 0.0
                 type: integer
@@ -233,7 +231,6 @@ spec:
                       description: Human-readable description.
                       type: string
                     namespaces:
-                      default: []
                       description: Namespaces that the event concerns. Empty if it concerns all.
                       items:
                         type: string

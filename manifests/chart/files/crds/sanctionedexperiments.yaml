@@ -55,7 +55,6 @@ spec:
             description: "An experiment that may run unattended: its fault, target, schedule and safety checks."
             properties:
               approval:
-                default: Never
                 description: |-
                   Whether a person must approve runs. `Once` requires the annotation `firebreak.dev/approved`
                   to equal the experiment's generation. `Required` requires `spec.approvedBy` on each run
@@ -66,12 +65,9 @@ spec:
                 - Required
                 type: string
               backup:
-                default:
-                  before: Never
                 description: Backup requirements before injection. Only for databases.
                 properties:
                   before:
-                    default: Never
                     description: |-
                       Whether to take a backup before injection: `Never`, `IfStale` (if the latest is older than
                       `maxAge`) or `Always`. Defaults to `Never`.
@@ -90,7 +86,6 @@ spec:
                     type: string
                 type: object
               concurrency:
-                default: Forbid
                 description: |-
                   Behaviour when a tick is due while another run is open. `Forbid` skips the tick. `Replace`
                   aborts the open run and starts a new one once it has closed, if that is within the starting
@@ -138,7 +133,6 @@ spec:
                 minLength: 1
                 type: string
               history:
-                default: {}
                 description: Number of closed runs to retain.
                 properties:
                   failed:
@@ -208,7 +202,6 @@ spec:
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       evict:
-                        default: false
                         description: |-
                           Whether to also evict the pods of the database or workload from these nodes. Defaults to
                           false, which only prevents new pods from being scheduled there.
@@ -227,7 +220,6 @@ spec:
                         pattern: ^([0-9]|[1-9][0-9]|100)%$
                         x-kubernetes-int-or-string: true
                       direction:
-                        default: Both
                         description: "Traffic to block: `Ingress`, `Egress` or `Both`. Defaults to `Both`."
                         enum:
                         - Ingress
@@ -258,7 +250,6 @@ spec:
                         pattern: ^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$
                         type: string
                       how:
-                        default: Delete
                         description: "`Delete` ignores PodDisruptionBudgets; `Evict` respects them. Defaults to `Delete`."
                         enum:
                         - Delete
@@ -401,7 +392,6 @@ spec:
                             minimum: 1.0
                             type: integer
                           mode:
-                            default: Read
                             description: |-
                               `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                               `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -428,7 +418,6 @@ spec:
                             minLength: 1
                             type: string
                           tls:
-                            default: Verify
                             description: |-
                               `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                               verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -550,7 +539,6 @@ spec:
                     type: number
                 type: object
               preflight:
-                default: {}
                 description: Checks that must pass before the fault is injected.
                 properties:
                   maxLag:
@@ -625,7 +613,6 @@ spec:
                               minLength: 1
                               type: string
                             member:
-                              default: Replicas
                               description: |-
                                 Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                 ready member by name with that role is used.
@@ -941,7 +928,6 @@ spec:
                               minimum: 1.0
                               type: integer
                             mode:
-                              default: Read
                               description: |-
                                 `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                 `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -968,7 +954,6 @@ spec:
                               minLength: 1
                               type: string
                             tls:
-                              default: Verify
                               description: |-
                                 `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                 verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -1029,7 +1014,6 @@ spec:
                     type: string
                 type: object
               recovery:
-                default: {}
                 description: Criteria and deadline for recovery.
                 properties:
                   deadline:
@@ -1119,7 +1103,6 @@ spec:
                               minLength: 1
                               type: string
                             member:
-                              default: Replicas
                               description: |-
                                 Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                 ready member by name with that role is used.
@@ -1435,7 +1418,6 @@ spec:
                               minimum: 1.0
                               type: integer
                             mode:
-                              default: Read
                               description: |-
                                 `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                 `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -1462,7 +1444,6 @@ spec:
                               minLength: 1
                               type: string
                             tls:
-                              default: Verify
                               description: |-
                                 `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                 verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -1521,7 +1502,6 @@ spec:
                     type: string
                 type: object
               safety:
-                default: {}
                 description: |-
                   Conditions that must hold from injection until recovery. A breach aborts the fault, or fails
                   the run if the fault is over.
@@ -1737,7 +1717,6 @@ spec:
                               minLength: 1
                               type: string
                             member:
-                              default: Replicas
                               description: |-
                                 Role of the member in which the command runs: `Replicas`, `Primary` or `Any`. The first
                                 ready member by name with that role is used.
@@ -2053,7 +2032,6 @@ spec:
                               minimum: 1.0
                               type: integer
                             mode:
-                              default: Read
                               description: |-
                                 `Read` selects a constant. `WriteThenRead` writes numbered rows to the table
                                 `firebreak_probe` and reads them back, to detect lost, duplicated or late rows. Defaults to
@@ -2080,7 +2058,6 @@ spec:
                               minLength: 1
                               type: string
                             tls:
-                              default: Verify
                               description: |-
                                 `Verify` encrypts and verifies the server's certificate, `Encrypt` encrypts without
                                 verifying, and `Disable` turns TLS off. Defaults to `Verify`.
@@ -2168,11 +2145,9 @@ spec:
                 minimum: 0.0
                 type: integer
               suspend:
-                default: false
                 description: If true, ticks do not start runs.
                 type: boolean
               targets:
-                default: Replicas
                 description: "Role of the members that may be hit: `Replicas`, `Primary` or `Any`. Defaults to `Replicas`."
                 enum:
                 - Replicas
@@ -2270,7 +2245,6 @@ spec:
                   type: object
                 type: array
               consecutiveFailures:
-                default: 0
                 description: Number of consecutive failed runs.
                 minimum: 0.0
                 type: integer
@@ -2318,7 +2292,6 @@ spec:
                   injected.
                 type: boolean
               missedTicks:
-                default: 0
                 description: Number of ticks that were missed while the controller was not running.
                 minimum: 0.0
                 type: integer
