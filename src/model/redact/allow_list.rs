@@ -136,22 +136,25 @@ impl Step {
 mod tests {
     use super::*;
 
+    fn assert_valid(key: &str, value: &serde_json::Value) {
+        if key == "kinds" {
+            assert!(value.is_array(), "{value}");
+            return;
+        }
+
+        assert!(CLASSES.iter().any(|(known, _)| *known == key), "{key}");
+        for step in value.as_str().unwrap().split([' ', ':']) {
+            assert!(step.matches('*').count() <= 1, "{step}");
+        }
+    }
+
     #[test]
     fn files_have_only_known_keys_and_one_wildcard_in_a_step() {
         for file in FILES {
             let document = yaml::read(file, usize::MAX).remove(0).unwrap();
-            for entry in document.value.as_array().unwrap() {
-                for (key, value) in entry.as_object().unwrap() {
-                    if key == "kinds" {
-                        assert!(value.is_array(), "{value}");
-                        continue;
-                    }
-
-                    assert!(CLASSES.iter().any(|(known, _)| known == key), "{key}");
-                    for step in value.as_str().unwrap().split([' ', ':']) {
-                        assert!(step.matches('*').count() <= 1, "{step}");
-                    }
-                }
+            let entries = document.value.as_array().unwrap();
+            for (key, value) in entries.iter().flat_map(|entry| entry.as_object().unwrap()) {
+                assert_valid(key, value);
             }
         }
     }

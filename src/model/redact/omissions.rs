@@ -249,7 +249,7 @@ fn append_texts(value: &Value, texts: &mut String) {
         }
         Value::String(text) => texts.extend([text, "\n"]),
         Value::Null | Value::Bool(_) | Value::Number(_) => {
-            texts.extend([value.to_string(), "\n".to_owned()])
+            texts.extend([value.to_string(), "\n".to_owned()]);
         }
     }
 }

@@ -77,13 +77,21 @@ impl Plan<'_> {
                 lines.push(format!("  leave it to its sync to create it ({deployer})"));
             }
             Starter::User | Starter::UserWithValues => {
-                lines.push("  leave it to you to apply its manifest".to_owned())
+                lines.push("  leave it to you to apply its manifest".to_owned());
             }
             Starter::Firebreak | Starter::AlreadyCreated => {}
         }
         if !self.has_rule && self.start == Start::ByHand {
             lines.push("To start from one member alone instead, and leave the other volumes untouched, add --primary MEMBER.".to_owned());
         }
+
+        lines.extend(self.describe_omissions());
+        lines.join("\n")
+    }
+
+    /// Names the fields that the record lacks, if firebreak would create the database from it.
+    fn describe_omissions(&self) -> Vec<String> {
+        let mut lines = Vec::new();
 
         // Whoever else creates it has its whole manifest.
         if !matches!(self.starter, Starter::Helm(_) | Starter::Sync(_) | Starter::User) {
@@ -94,6 +102,6 @@ impl Plan<'_> {
         if self.starter == Starter::UserWithValues {
             lines.push("To have firebreak create it instead, add --manifest PATH, with a manifest that has these values.".to_owned());
         }
-        lines.join("\n")
+        lines
     }
 }
