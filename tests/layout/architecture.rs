@@ -105,6 +105,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
+            "src/model/redact/text.rs",
             "src/server/probes/",
             "src/server/webhook/",
             "src/server/controller/",

@@ -140,12 +140,17 @@ fn describe_mode(mode: Mode) -> String {
     }
 }
 
-/// Names the Exemption that lifts each violation.
+/// Names the Exemption that lifts each violation, once for all policies that have the same limit.
 pub(super) fn exemption_warnings(verdict: &Verdict) -> impl Iterator<Item = String> {
-    verdict.violations.iter().filter_map(|violation| {
-        let exemption = violation.exempted_by.as_ref()?;
-        Some(format!("{} is lifted by Exemption {exemption}", violation.reason_name()))
-    })
+    let mut warnings = Vec::new();
+    for violation in &verdict.violations {
+        let Some(exemption) = &violation.exempted_by else { continue };
+        let warning = format!("{} is lifted by Exemption {exemption}", violation.reason_name());
+        if !warnings.contains(&warning) {
+            warnings.push(warning);
+        }
+    }
+    warnings.into_iter()
 }
 
 /// Returns a warning for each violation that only warns, or that an Exemption lifts.
