@@ -166,14 +166,14 @@ impl Repository {
     /// Returns whether either fails, and whether anything was left out.
     fn compare(&self, change: &str) -> (bool, bool) {
         let (mut fails, mut leaves_out) = (false, false);
-        for (command, flag) in [("check", "--format=text"), ("risks", "--fail-on=medium")] {
-            let (scoped, _) = self.run(&[command, ".", "--base=HEAD", flag]);
-            let (whole, _) = self.run(&[command, ".", "./extra.yaml", "--base=HEAD", flag]);
+        for command in [&["check"][..], &["risks", "--fail-on=medium"]] {
+            let (scoped, _) = self.run(&[command, &[".", "--base=HEAD"]].concat());
+            let (whole, _) = self.run(&[command, &[".", "./extra.yaml", "--base=HEAD"]].concat());
             assert!(!whole.describe().contains(LEFT_OUT), "{change}: {}", whole.describe());
             assert_eq!(
                 (scoped.code, findings(&scoped)),
                 (whole.code, findings(&whole)),
-                "{command}: {change}"
+                "{command:?}: {change}"
             );
             fails |= whole.code != Some(0);
             leaves_out |= scoped.describe().contains(LEFT_OUT);
