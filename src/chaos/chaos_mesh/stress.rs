@@ -78,6 +78,8 @@ fn memory_impacts(field: &Field<'_>) -> Result<Vec<Impact>, Unreadable> {
     Ok(impacts)
 }
 
+const SIZE: &str = "a size such as 256MB or 25%";
+
 /// Returns the percentage of memory that one worker uses: 100 by default, or `None` for an absolute
 /// size.
 fn memory_percent(size: &Field<'_>) -> Result<Option<u32>, Unreadable> {
@@ -85,14 +87,15 @@ fn memory_percent(size: &Field<'_>) -> Result<Option<u32>, Unreadable> {
         None | Some("") => Ok(Some(FULL_PERCENT)),
         Some(text) => match text.strip_suffix('%') {
             Some(_) => size_percent(size, text).map(Some),
-            None => Ok(None),
+            None if text.starts_with(|first: char| first.is_ascii_digit()) => Ok(None),
+            None => Err(size.unreadable_unquoted(SIZE)),
         },
     }
 }
 
 fn size_percent(size: &Field<'_>, text: &str) -> Result<u32, Unreadable> {
     let number = text.trim_end_matches('%').trim().parse::<f64>();
-    let number = number.map_err(|_| size.unreadable("a size such as 256MB or 25%"))?;
+    let number = number.map_err(|_| size.unreadable(SIZE))?;
     Ok(super::chaos_spec::round_up_percent(number))
 }
 

@@ -22,7 +22,7 @@
     endpoint endpointURL endpointUrl bucket prefix region zone
     nfs:server volumeAttributes:clusterID volumeAttributes:dataPool volumeAttributes:pool volumeAttributes:secretProviderClass
     serviceAccountToken:audience loadBalancerClass loadBalancerSourceRanges dnsConfig:nameservers dnsConfig:searches
-    metadata:admittedUser readinessGates:conditionType conditions:type conditions:status
+    readinessGates:conditionType conditions:type conditions:status
   keywords: >-
     type phase state status reason health mode method operator effect protocol appProtocol scheme medium format role
     *Type *Policy *Strategy *Mode *Modes *Method level *Level *State *Status *Phase *Propagation
@@ -31,7 +31,7 @@
     duration interval timeout *Bytes *Delay *Duration *Interval *Lag *Period *Seconds *Timeout *TTL
     requests:* limits:* capacity:* allocatable:* overhead:* options:ndots
   whole: >-
-    labels *Labels matchExpressions labelSelector *LabelSelectors labelSelectors selector *Selector
+    metadata:admittedUser labels *Labels matchExpressions labelSelector *LabelSelectors labelSelectors selector *Selector
     affinity nodeAffinity tolerations taints topologySpreadConstraints securityContext *SecurityContext seccompProfile
     status:phase status:state schedule:cron cron schedules:* timeZone providerID volumeHandle
   documents: annotations:kubectl.kubernetes.io/last-applied-configuration

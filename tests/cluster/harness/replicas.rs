@@ -168,7 +168,7 @@ impl TestCluster {
     ///
     /// A test of an installation keeps the built-in policy: its webhook is registered already, and rejects every policy
     /// until a replica runs. So does a test that has stored a `baseline` of its own.
-    fn narrow_baseline(&self) {
+    pub(crate) fn narrow_baseline(&self) {
         let policy = json!({
             "apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"},
             "spec": {"edition": 2027, "protects": {"namespaces": ["unused"]}},

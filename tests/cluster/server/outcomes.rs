@@ -82,11 +82,11 @@ fn add_databases(fixture: &Fixture<'_>) {
         .unwrap();
 }
 
-/// Replaces the built-in policy with one that admits the requests, and adds one whose deletion ends a guard.
+/// Adds a policy that admits the requests, and one whose deletion ends a guard.
 fn apply_policies(fixture: &Fixture<'_>) {
     let policy = |name: &str, spec: Value| json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": name}, "spec": spec});
     fixture.cluster.apply_all([
-        policy("baseline", json!({"enforcement": "Warn", "deletions": {"require": "Backup"}})),
+        policy("lenient", json!({"enforcement": "Warn", "deletions": {"require": "Backup"}})),
         policy(
             "keep",
             json!({"protects": {"namespaces": ["votes"]}, "deletions": {"require": "Backup"}}),

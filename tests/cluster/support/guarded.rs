@@ -91,6 +91,8 @@ impl<'a> GuardedCluster<'a> {
         cluster.ensure_nodes();
         cluster.create_stateful_set(GUARDED_NAMESPACE, "ledger", PODS);
         cluster.apply(POLICY);
+        cluster.narrow_baseline();
+
         let balancer = Balancer::new(Vec::new());
         let port = balancer.port();
         let ca = settings.server_ca.map(TestCa::pem);

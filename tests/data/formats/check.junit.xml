@@ -10,8 +10,6 @@
 
   warning: MinHealthyBreached is lifted by Exemption november
   warning: BudgetExceeded is lifted by Exemption november
-  warning: BudgetExceeded is lifted by Exemption november
-  warning: MaxShareExceeded is lifted by Exemption november
   warning: MaxShareExceeded is lifted by Exemption november
   warning: MaxPodsExceeded is lifted by Exemption november
   warning: pods were inferred from manifests and assumed to be healthy</system-out></testcase>

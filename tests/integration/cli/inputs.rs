@@ -292,12 +292,12 @@ fn invalid_policy_is_rejected_even_if_another_is_in_force() {
     shop.add("policies/b.yaml", &POLICY.replace("25", "50"));
     assert_output(&check(), 0, &["3 read: 0 denied"]);
     shop.add("policies/b.yaml", &POLICY.replace("25", "250"));
-    let expected = ["invalid policy", "spec.limits.maxSharePercent"];
-    assert_output(&check(), 2, &expected);
+    let expected = ["BlastRadiusPolicy production is denied", "spec.limits.maxSharePercent"];
+    assert_output(&check(), 1, &expected);
     let defaults = "apiVersion: firebreak.dev/v1alpha1\nkind: BackupDefaults\nmetadata: {name: a}\n\
                     spec: {schedules: [{schedule: never}]}\n";
     shop.add("policies/b.yaml", defaults);
-    assert_output(&check(), 2, &["invalid BackupDefaults"]);
+    assert_output(&check(), 1, &["BackupDefaults a is denied", "PolicyInvalid"]);
 }
 
 #[test]

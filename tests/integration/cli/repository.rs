@@ -295,8 +295,8 @@ fn chart_is_rendered_with_the_given_values() {
     let arguments = ["chart", "--values=all,prod.yaml", "--release=shop"];
     assert_output(&check(&arguments), 1, &["PodChaos payments/shop is denied"]);
     assert_output(&check(&[&arguments[..], &["--exclude=drill.yaml"]].concat()), 0, &["2 read"]);
-    let disabled = "drill.yaml: it renders nothing with these values";
-    assert_output(&check(&["chart", "--values=off.yaml"]), 0, &[disabled]);
+    let disabled = "drill.yaml: not judged: it renders nothing with these values";
+    assert_output(&check(&["chart", "--values=off.yaml"]), 2, &[disabled]);
     dir.add("chart/templates/fail.yaml", "{{ required \"set a host\" .Values.host }}");
     assert_output(&check(&["chart"]), 2, &["helm failed: Error: ", "set a host"]);
 }

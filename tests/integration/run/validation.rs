@@ -156,7 +156,7 @@ const INVALID_SPECS: [Case; 24] = [
         |it| {
             it["spec"]["safety"] = json!({"probes": [{"name": "a", "http": {"url": "db:80"}}]});
         },
-        "spec.safety.probes[0].http.url: \"db:80\", expected a URL that starts with http:// or https://",
+        "spec.safety.probes[0].http.url: another value, expected a URL that starts with http:// or https://",
     ),
     (
         |it| it["spec"]["safety"] = json!({"circuitBreakers": [{"name": "a", "prometheus": {"url": "http://p", "query": "up"}}]}),

@@ -314,7 +314,9 @@ fn assert_live_consumers_agree(world: &World, database: &Value) {
     let report = run("doctor");
     let findings: Vec<(&str, &str)> = items(&report["findings"])
         .iter()
-        .filter_map(|finding| finding["message"].as_str().zip(finding["fix"].as_str()))
+        .map(|finding| {
+            (finding["message"].as_str().unwrap(), finding["fix"].as_str().unwrap_or_default())
+        })
         .filter(|(message, _)| {
             message.split([' ', ':', ',']).any(|word| word == format!("{namespace}/{name}"))
         })

@@ -31,7 +31,7 @@ For a fault of your application, add `--application http://NAME.NAMESPACE.svc/PA
 
 ## Verdicts
 
-The tables show the verdict of the guard (the validating webhook) under [policy.yaml](../../manifests/experiments/policy.yaml), if everything is healthy
+The tables show the verdict of the guard (the validating webhook) under [policy.yaml](../../manifests/experiments/policy.yaml) alone. The [baseline](../../policies/baseline.md) denies some more, and `init experiment --library` judges by the policies of your cluster. The verdicts hold if everything is healthy
 and every database has a backup from the previous night.
 
 - **Allow**: admitted.

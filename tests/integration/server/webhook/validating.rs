@@ -377,7 +377,15 @@ async fn eviction_is_denied_with_429_like_a_pdb() {
 
 #[tokio::test]
 async fn experiment_whose_runs_would_be_denied_is_admitted_with_a_warning() {
-    for (targets, expected) in [("Replicas", None), ("Primary", Some("PrimaryAtRisk"))] {
+    // The baseline lets a run test a failover.
+    let no_failover =
+        "{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {name: a},
+        spec: {protects: {}, limits: {database: {primary: Never, primaryInRuns: Never}}}}";
+    for (policies, targets, expected) in [
+        (BUILT_IN_POLICIES, "Primary", None),
+        (no_failover, "Replicas", None),
+        (no_failover, "Primary", Some("PrimaryAtRisk")),
+    ] {
         let experiment = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "SanctionedExperiment",
             "metadata": {"name": "drill", "namespace": "databases"},
             "spec": {"hypothesis": "x", "database": {"kind": "Cluster", "name": "pg-eu"},
@@ -385,7 +393,7 @@ async fn experiment_whose_runs_would_be_denied_is_admitted_with_a_warning() {
         let mut body = review("SanctionedExperiment", &experiment);
         body["request"]["kind"]["group"] = json!("firebreak.dev");
         body["request"]["namespace"] = json!("databases");
-        let (_, body) = send(guard(BUILT_IN_POLICIES), body.to_string()).await;
+        let (_, body) = send(guard(policies), body.to_string()).await;
         let reply: Value = serde_json::from_str(&body).unwrap();
         assert_eq!(reply["response"]["allowed"], true, "{reply}");
         let warning = reply["response"]["warnings"][0].as_str();
