@@ -1,20 +1,18 @@
 //! Selects the objects to audit and judges each with the webhook's judge, as if it were being
 //! created now.
 
-use std::collections::BTreeSet;
-
 use jiff::Timestamp;
 
-use super::policy_preview::preview_policies;
-use super::{Context, Ruling, admit};
+use super::{Context, admit};
 use crate::api::policy::GROUP;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
-use crate::guard::judge::{self, Verdict, partition_owned, without_status};
+use crate::guard::judge::{Guard, Pass, Verdict, partition_owned, without_status};
 use crate::guard::policy::{Enforcement, PolicySet, Reason, Violation};
 use crate::model::inventory::{Group, GroupId, Inventory, is_audited, may_inject};
 use crate::run::pin::RUN_UID_LABEL;
-use crate::run::sanctioned::{CompiledExperiment, KIND};
+use crate::run::sanctioned::KIND;
 use crate::{backup, chaos};
 
 /// Inputs for judging existing objects.
@@ -28,15 +26,6 @@ pub(crate) struct AuditContext<'a> {
     pub(crate) account: &'a str,
     /// Time of the evaluation.
     pub(crate) now: Timestamp,
-}
-
-/// Outcome of judging one existing object.
-#[derive(Debug, Clone)]
-pub(crate) struct AuditVerdict {
-    /// The verdict.
-    pub(crate) verdict: Verdict,
-    /// Names of the policies that applied to the object.
-    pub(crate) asked: BTreeSet<String>,
 }
 
 /// Selects the chaos objects that may still inject, and the objects suspected of injecting. Leaves
@@ -76,15 +65,9 @@ impl AuditContext<'_> {
     /// Judges an object as if `user` created it. The creator of most objects is unknown, so
     /// `AccountDenied` violations are dropped if `user` has neither a name nor groups.
     #[must_use]
-    pub(crate) fn judge(self, object: &Object, user: &User) -> AuditVerdict {
-        let (Ruling { verdict, .. }, asked) = self.ruling(object, user);
-        AuditVerdict { verdict, asked }
-    }
-
-    /// Like [`Self::judge`], and also returns what the verdict leaves open.
-    pub(crate) fn ruling(self, object: &Object, user: &User) -> (Ruling, BTreeSet<String>) {
+    pub(crate) fn judge(self, object: &Object, user: &User) -> Verdict {
         if is_database(object) {
-            return (self.judge_database(object).into(), BTreeSet::new());
+            return self.judge_database(object);
         }
         let inventory = self.inventory.without_stops();
         let open_runs =
@@ -98,13 +81,8 @@ impl AuditContext<'_> {
         let request = Request::create(without_status(object.clone()), user.clone());
         let context =
             Context { account: Some(self.account), ..Context::preview(inventory, policies) };
-        let Ruling { mut verdict, gap } = admit(context, &request, self.now);
+        let mut verdict = admit(context, &request, self.now);
         let is_experiment = object.is(GROUP, KIND);
-        let asked = if is_experiment {
-            self.policies_of_runs(object)
-        } else {
-            judge::applied_policies(&verdict, &request, inventory, policies, self.now)
-        };
         if !is_experiment && user.name.is_empty() && user.groups.is_empty() {
             let mut violations = std::mem::take(&mut verdict.violations);
             violations.retain(|violation| violation.reason != Reason::AccountDenied);
@@ -112,17 +90,7 @@ impl AuditContext<'_> {
         }
         // The assessment is large and no longer needed.
         verdict.assessment = None;
-        (Ruling { verdict, gap }, asked)
-    }
-
-    /// Returns the names of the policies that apply to any run of an experiment.
-    fn policies_of_runs(self, object: &Object) -> BTreeSet<String> {
-        let sanctioned = CompiledExperiment::compile(object, self.inventory.referenced_objects());
-        let preview = sanctioned.ok().and_then(|sanctioned| {
-            preview_policies(&sanctioned, self.account, self.inventory, self.policies, self.now)
-                .ok()
-        });
-        preview.unwrap_or_default().asked
+        verdict
     }
 
     /// Checks the backups of a database against what the policies require before chaos may target
@@ -137,9 +105,9 @@ impl AuditContext<'_> {
         let violations = units.flat_map(|(id, unit)| self.backup_violations(id, unit));
         let violations: Vec<Violation> = violations.collect();
         if violations.is_empty() {
-            Verdict::passed(&request, "no chaos object")
+            Verdict::passed(&request, Pass::NO_CHAOS.for_database(false))
         } else {
-            Verdict::of(&request, violations)
+            Verdict::of(&request, violations).by(Guard::Chaos)
         }
     }
 
@@ -151,7 +119,7 @@ impl AuditContext<'_> {
             .flat_map(|policy| policy.backup_violations(unit, self.inventory, self.now))
             .map(|violation| Violation {
                 enforcement: violation.enforcement.min(Enforcement::Warn),
-                remedy: String::new(),
+                remedy: Advice::default(),
                 group: Some(id),
                 ..violation
             })

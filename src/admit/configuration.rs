@@ -4,6 +4,7 @@ use crate::api::crds::own_kinds;
 use crate::api::notification::is_secret_key;
 use crate::api::policy::{GROUP, POLICY, VERSION};
 use crate::backup::{self, Defaults};
+use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef, Unreadable};
 use crate::base::request::Request;
 use crate::base::selector_text::is_dns_label;
@@ -64,7 +65,9 @@ pub(super) fn profile(request: &Request, object: &Object, inventory: &Inventory)
         pods.len() > 0 && !pods.any(|(_, pod)| profile.members.matches(&pod.labels))
     };
     if let Some(Profile { name, members, .. }) = Profile::read(object).ok().filter(is_unmatched) {
-        verdict.warnings.push(format!("profile {name} selects no pods: none matches {members}"));
+        verdict
+            .warnings
+            .push(format!("profile {name} selects no pods: none matches {members}").into());
     }
     verdict
 }
@@ -88,7 +91,7 @@ pub(super) fn route(request: &Request, object: &Object) -> Option<Verdict> {
     let keys = SECRET_FIELDS.iter()
         .filter(|field| spec[field]["key"].as_str().is_some_and(|key| !is_secret_key(key)))
         .map(|field| format!("spec.{field}.key cannot be a key of a Secret; store the value in a Secret, and name its key"));
-    let warnings: Vec<String> = namespaces.chain(keys).collect();
+    let warnings: Vec<Advice> = namespaces.chain(keys).map(Advice::from).collect();
     (!errors.is_empty() || !warnings.is_empty())
         .then(|| Verdict { warnings, ..validated(request, object, errors) })
 }

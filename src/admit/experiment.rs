@@ -1,5 +1,7 @@
 //! Validates a SanctionedExperiment, and judges it like the chaos that its runs will create.
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 
 use super::configuration::validated;
@@ -7,16 +9,16 @@ use super::identities::is_rewritten;
 use super::obstacles::{NOT_PINNED, Obstacle, ObstacleKind, obstacles};
 use super::policy_preview::{PreviewContext, holds_at_run_time};
 use super::reach::unwilling_namespace;
-use super::{Context, Gap, Occasion, Ruling};
+use super::{Context, Occasion};
 use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::sanctioned::TargetRole;
 use crate::api::reason_traits::DependsOn;
-use crate::backup::truncate_warning;
+use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::ReferencedObjects;
 use crate::guard::judge::{
-    ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations,
+    Gap, ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations,
 };
 use crate::guard::policy::{Enforcement, Reason, Violation, consent_remedy};
 use crate::run::logins;
@@ -36,18 +38,18 @@ pub(super) fn admit(
     request: &Request,
     object: &Object,
     now: Timestamp,
-) -> Ruling {
+) -> Verdict {
     let alone = match CompiledExperiment::compile(object, ReferencedObjects::NONE) {
         Ok(sanctioned) => sanctioned,
-        Err(problems) => return validated(request, object, problems).into(),
+        Err(problems) => return validated(request, object, problems),
     };
     let is_preview = context.occasion == Occasion::Preview;
     let is_unchanged = |old: &Object| old.at(&["spec"]) == object.at(&["spec"]);
     if !is_preview && request.old_object.iter().any(is_unchanged) {
-        return allowed(request, Vec::new()).into();
+        return allowed(request, Vec::new());
     }
     if let Some(denial) = consent_denial(context, request, object) {
-        return denial.into();
+        return denial;
     }
     let resolved = CompiledExperiment::compile(object, context.inventory.referenced_objects());
     if let (true, Err(problems)) = (is_preview, &resolved) {
@@ -68,28 +70,26 @@ pub(super) fn admit(
         let doubts = [ObstacleKind::TargetNotFound, ObstacleKind::PrimaryUnknown];
         obstacles.retain(|obstacle| !doubts.contains(&obstacle.kind));
     }
-    let mut ruling = match runs.sanctioned.spec.restore() {
-        Some(restore) => drill(request, runs, restore).into(),
+    let mut verdict = match runs.sanctioned.spec.restore() {
+        Some(restore) => drill(request, runs, restore),
         None if is_preview => worst_run(request, runs, &obstacles),
-        None => allowed(request, denied_run_warnings(request, runs)).into(),
+        None => allowed(request, denied_run_warnings(request, runs)),
     };
-    ruling
-        .verdict
-        .warnings
-        .retain(|warning| obstacles.iter().all(|obstacle| obstacle.message != *warning));
-    ruling.verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
-    if is_preview && ruling.gap.is_none() {
-        ruling.gap = obstacles.first().map(|obstacle| Gap::Obstacle(obstacle.message.clone()));
+    verdict.warnings.retain(|warning| {
+        obstacles.iter().all(|obstacle| Advice::from(&obstacle.message) != *warning)
+    });
+    verdict.warnings.splice(..0, obstacles.iter().map(Obstacle::warning));
+    if is_preview && verdict.gap.is_none() {
+        verdict.gap = obstacles.first().map(|obstacle| Gap::Obstacle(obstacle.message.clone()));
     }
-    let logins = logins::permission_warnings(object, context.inventory);
+    verdict.warnings.extend(logins::permission_warnings(object, context.inventory));
     let CompiledExperiment { spec, namespace, .. } = runs.sanctioned;
-    let warnings = logins
+    let warnings = logins::wrong_database(spec, namespace, context.inventory)
         .into_iter()
-        .chain(logins::wrong_database(spec, namespace, context.inventory))
         .chain(crate::run::forecast::warning(object, spec, context.inventory))
         .chain(logins::connection_warnings(spec, namespace, context.inventory));
-    ruling.verdict.warnings.extend(warnings.map(truncate_warning));
-    ruling
+    verdict.warnings.extend(warnings.map(Advice::from));
+    verdict
 }
 
 /// Denies an experiment that targets a namespace without its consent. If that Namespace is unknown,
@@ -106,13 +106,13 @@ fn consent_denial(context: Context<'_>, request: &Request, object: &Object) -> O
         .then(|| deny_always(request, Reason::AccountDenied, "spec", &cause))
 }
 
-fn allowed(request: &Request, warnings: Vec<String>) -> Verdict {
+fn allowed(request: &Request, warnings: Vec<Advice>) -> Verdict {
     Verdict { warnings, ..Verdict::of(request, Vec::new()) }
 }
 
-fn unjudged(request: &Request, cause: String, is_reported: bool) -> Ruling {
-    let warning = (!is_reported).then(|| format!("its runs were not judged: {cause}"));
-    Ruling { verdict: allowed(request, Vec::from_iter(warning)), gap: Some(Gap::NoRun(cause)) }
+fn unjudged(request: &Request, cause: String, is_reported: bool) -> Verdict {
+    let warning = (!is_reported).then(|| advice!["its runs were not judged: ", &cause]);
+    Verdict { gap: Some(Gap::NoRun(cause)), ..allowed(request, Vec::from_iter(warning)) }
 }
 
 fn drill(request: &Request, runs: PreviewContext<'_>, restore: &RestoreSpec) -> Verdict {
@@ -120,21 +120,19 @@ fn drill(request: &Request, runs: PreviewContext<'_>, restore: &RestoreSpec) -> 
     let spec = &logins::with_real_names(spec, namespace, runs.inventory);
     let mut warnings = drill_warnings(spec, namespace, runs.inventory.referenced_objects());
     if let Some(time) = restore.point_in_time.as_ref().filter(|time| time.0 > runs.now) {
-        warnings.push(format!(
-            "spec.native.restore.pointInTime is in the future, so no run can pass before {}",
-            time.0
-        ));
+        let problem = "spec.native.restore.pointInTime is in the future";
+        warnings.push(format!("{problem}, so no run can pass before {}", time.0).into());
     }
     Verdict { headline: vec![ImpactSummary::from(RESTORE_DRILL)], ..allowed(request, warnings) }
 }
 
 /// Returns the verdict on the worst possible run, with the violations of all possible runs.
-fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]) -> Ruling {
+fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]) -> Verdict {
     if let Some(obstacle) = obstacles.iter().find(|obstacle| obstacle.kind == NOT_PINNED) {
         return unjudged(request, obstacle.message.clone(), true);
     }
     let cause = match merge(request, runs, usize::MAX) {
-        Ok(verdict) => return verdict.into(),
+        Ok(verdict) => return verdict,
         Err(cause) => cause,
     };
     let is_reported = obstacles.iter().any(|obstacle| obstacle.kind == cause.kind);
@@ -148,18 +146,16 @@ fn worst_run(request: &Request, runs: PreviewContext<'_>, obstacles: &[Obstacle]
         .flat_map(|run| run.violations)
         .filter(|violation| violation.reason.traits().depends_on == DependsOn::Request)
         .map(|violation| locate(violation, runs.sanctioned, false));
-    Ruling {
-        verdict: Verdict {
-            headline: vec![ImpactSummary::from(PODS_NOT_IN_FILES)],
-            warnings: Vec::from_iter((!is_reported).then(|| cause.message.clone())),
-            ..Verdict::of(request, violations.collect())
-        },
+    Verdict {
+        headline: vec![ImpactSummary::from(PODS_NOT_IN_FILES)],
+        warnings: Vec::from_iter((!is_reported).then(|| Advice::from(&cause.message))),
         gap: Some(Gap::TargetNotInFiles(cause.message)),
+        ..Verdict::of(request, violations.collect())
     }
 }
 
 /// Returns a warning for each violation that would deny a run.
-fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<String> {
+fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<Advice> {
     let merged = merge(request, runs, MAX_RUNS_ON_APPLY);
     // The ServiceAccount of the runs is only assumed, and a transient failure says nothing about them.
     let denials =
@@ -168,7 +164,7 @@ fn denied_run_warnings(request: &Request, runs: PreviewContext<'_>) -> Vec<Strin
         });
     merge_violations(denials)
         .iter()
-        .map(|denial| truncate_warning(format!("its runs would be denied: {}", denial.summary())))
+        .map(|denial| advice!["its runs would be denied: ", denial.summary()])
         .collect()
 }
 
@@ -179,8 +175,10 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
     };
     let mut worst = allowed(request, Vec::new());
     let mut violations = Vec::new();
+    let mut policies = BTreeSet::new();
     let mut is_first = true;
     runs.runs(limit, |mut run, _| {
+        policies.append(&mut run.policies);
         let own = std::mem::take(&mut run.violations)
             .into_iter()
             .filter(|violation| holds_at_run_time(violation, runs.sanctioned));
@@ -197,6 +195,7 @@ fn merge(request: &Request, runs: PreviewContext<'_>, limit: usize) -> Result<Ve
     })?;
     violations.sort_by_key(|violation| violation.reason.report_order());
     worst.subject = request.target.clone();
+    worst.policies = policies;
     // It would change the pinned object, not the experiment.
     worst.suggestion = None;
     if let Some(assessment) = &mut worst.assessment {
@@ -212,13 +211,12 @@ fn locate(mut violation: Violation, sanctioned: &CompiledExperiment, is_alone: b
     let is_about_role = [Reason::PrimaryAtRisk, Reason::StandbysTooFew].contains(&violation.reason);
     if is_about_role && is_alone {
         "spec.targets".clone_into(&mut violation.field);
-        "the database has no standby to hit or to promote: add one first"
-            .clone_into(&mut violation.remedy);
+        violation.remedy = "the database has no standby to hit or to promote: add one first".into();
     } else if is_about_role && sanctioned.spec.targets != TargetRole::Replicas {
         "spec.targets".clone_into(&mut violation.field);
-        "set it to Replicas".clone_into(&mut violation.remedy);
+        violation.remedy = "set it to Replicas".into();
         if violation.reason == Reason::PrimaryAtRisk {
-            violation.remedy += ", or allow sanctioned failovers with limits.database.primaryInRuns: WithHealthyStandby in that policy";
+            violation.remedy = violation.remedy.with(", or allow sanctioned failovers with limits.database.primaryInRuns: WithHealthyStandby in that policy");
         }
     } else if sanctioned.spec.native.is_none() && !violation.field.is_empty() {
         violation.field = format!("spec.template.{}", violation.field);

@@ -11,10 +11,11 @@ use super::Context;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::intervention::{Area, EndedGuard, Intervention};
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::request::{Operation, Request, User};
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::guard::deletion::{self, CRD, HOUSEKEEPERS, annotate, is_scratch, name_list};
-use crate::guard::judge::{Verdict, truncate_warning};
+use crate::guard::judge::{Guard, Verdict};
 use crate::guard::policy::{Policy, PolicySet, Reason, UPDATES_LIMIT, Violation, built_in_policy};
 use crate::model::inventory::Group;
 
@@ -147,7 +148,7 @@ impl GuardRemoval {
             kept.map(|volume| format!("{}/{}", volume.namespace, volume.claim)).collect();
         if !self.unrecorded.is_empty() {
             self.effects.push(format!(
-                "deletes the records with which `firebreak undelete` brings back the kept volumes of {}",
+                "deletes the records that are needed to bring back the kept volumes of {}",
                 list(&self.unrecorded)
             ));
         }
@@ -172,17 +173,21 @@ impl GuardRemoval {
                 policy: policy.name.clone(),
                 limit: UPDATES_LIMIT.to_owned(),
                 message: sentences.remove(0),
-                remedy: format!(
-                    "first bring them back or free them, as `firebreak backups --volumes` shows; or if you mean it, confirm that and retry\n  {}",
-                    annotate(request, &format!("{CONFIRM}=records"))
+                remedy: Advice::run(
+                    advice![
+                        "first bring them back or free them, as ",
+                        command!("firebreak backups --volumes"),
+                        " shows; or if you mean it, confirm that and retry"
+                    ],
+                    annotate(request, &format!("{CONFIRM}=records")),
                 ),
                 ..Violation::new(Reason::DeletionUnconfirmed)
             });
         }
         Verdict {
             subject: deletion::subject(request),
-            warnings: sentences.iter().map(|sentence| truncate_warning(sentence)).collect(),
-            ..Verdict::of(request, violations)
+            warnings: sentences.into_iter().map(Advice::from).collect(),
+            ..Verdict::of(request, violations).by(Guard::Installation)
         }
     }
 

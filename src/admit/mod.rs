@@ -7,6 +7,7 @@ pub(crate) mod configuration;
 pub(crate) mod obstacles;
 pub(crate) mod policy_preview;
 mod experiment;
+mod gaps;
 pub(crate) mod windows;
 pub(crate) mod audit;
 pub(crate) mod access;
@@ -22,12 +23,11 @@ use jiff::Timestamp;
 
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
-use crate::guard::judge::{Decision, Verdict, judge, judge_again, truncate_warning};
-use crate::guard::policy::{
-    Enforcement, PolicySet, Violation, has_unlisted_targets, lint, schema_errors,
-};
+use crate::guard::judge::{Decision, Guard, Pass, Verdict, judge, judge_again};
+use crate::guard::policy::{Enforcement, PolicySet, Violation, lint, schema_errors};
 use crate::guard::{deletion, update};
 use crate::model::inventory::{Inventory, PROFILE};
 use crate::run::restore::warnings::installed_account;
@@ -61,25 +61,6 @@ pub(crate) struct Context<'a> {
     pub(crate) account: Option<&'a str>,
 }
 
-/// A verdict, and what it leaves open.
-pub(crate) struct Ruling {
-    pub(crate) verdict: Verdict,
-    /// Only set in a preview.
-    pub(crate) gap: Option<Gap>,
-}
-
-/// The reason that not all limits were evaluated.
-pub(crate) enum Gap {
-    /// The manifests lack pods that a chaos object targets.
-    PodsNotInFiles,
-    /// The manifests show no possible run of a SanctionedExperiment, for this cause.
-    TargetNotInFiles(String),
-    /// No run of a SanctionedExperiment is possible in the cluster, for this cause.
-    NoRun(String),
-    /// The runs of a SanctionedExperiment were judged, but none would inject its fault, for this cause.
-    Obstacle(String),
-}
-
 impl<'a> Context<'a> {
     pub(crate) fn new(
         occasion: Occasion,
@@ -99,39 +80,18 @@ impl<'a> Context<'a> {
     }
 }
 
-impl Ruling {
-    /// Whether limits were left out because no cluster was given.
-    pub(crate) fn lacks_pods(&self) -> bool {
-        matches!(self.gap, Some(Gap::PodsNotInFiles | Gap::TargetNotInFiles(_)))
-    }
-
-    /// Returns why no run of a SanctionedExperiment could be judged in full.
-    pub(crate) fn no_run(&self) -> Option<&str> {
-        match self.gap.as_ref()? {
-            Gap::TargetNotInFiles(cause) | Gap::NoRun(cause) => Some(cause),
-            Gap::PodsNotInFiles | Gap::Obstacle(_) => None,
-        }
-    }
-}
-
-impl From<Verdict> for Ruling {
-    fn from(verdict: Verdict) -> Self {
-        Self { verdict, gap: None }
-    }
-}
-
 /// Decides on a request. Every request gets a verdict.
-pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
-    let mut ruling = admit_for_databases(context, request, now);
+pub(crate) fn admit(context: Context<'_>, request: &Request, now: Timestamp) -> Verdict {
+    let mut verdict = admit_for_databases(context, request, now);
     // The gate on commits reports a weakened policy by itself, and a recording lacks most databases.
     if context.occasion == Occasion::Apply
         && let Some(removal) = GuardRemoval::of(context, request)
     {
-        add_harms(&mut ruling.verdict, removal.verdict(context, request));
+        add_harms(&mut verdict, removal.verdict(context, request));
     }
 
-    warn_of_watched_losses(&mut ruling.verdict);
-    ruling
+    warn_of_watched_losses(&mut verdict);
+    verdict
 }
 
 /// A policy in Audit mode denies nothing. But data must not go in silence, because that cannot be taken back.
@@ -147,20 +107,20 @@ fn warn_of_watched_losses(verdict: &mut Verdict) {
     let mut warnings =
         vec![format!("policy {} only watches, and would deny this: {}", loss.policy, loss.message)];
     warnings.extend(verdict.headline.iter().map(ToString::to_string));
-    verdict.warnings.extend(warnings.iter().map(|warning| truncate_warning(warning)));
+    verdict.warnings.extend(warnings.into_iter().map(Advice::from));
 }
 
-fn admit_for_databases(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
+fn admit_for_databases(context: Context<'_>, request: &Request, now: Timestamp) -> Verdict {
     let Context { inventory, policies, .. } = context;
-    if let Some(ruling) =
+    if let Some(verdict) =
         own_object(request).and_then(|object| admit_own(context, request, object, now))
     {
-        return ruling;
+        return verdict;
     }
     let on_chaos = admit_chaos(context, request, now);
-    let mut ruling = match deletion::judge(inventory, policies, request, now) {
+    let mut verdict = match deletion::judge(inventory, policies, request, now) {
         // The update of a workload can also start chaos.
-        Some(on_data) if on_data.decision >= on_chaos.verdict.decision => on_data.into(),
+        Some(on_data) if on_data.decision >= on_chaos.decision => on_data,
         Some(_) | None => on_chaos,
     };
     // A recording has only the part of the cluster that chaos is judged by.
@@ -169,9 +129,9 @@ fn admit_for_databases(context: Context<'_>, request: &Request, now: Timestamp) 
         // A run that scales a database was judged as chaos.
         && request.user.name != context.run_account()
     {
-        add_harms(&mut ruling.verdict, on_harm);
+        add_harms(&mut verdict, on_harm);
     }
-    ruling
+    verdict
 }
 
 /// Adds the verdict on what a request leaves to another one, so that its sender learns of all obstacles at once.
@@ -183,19 +143,22 @@ fn add_harms(verdict: &mut Verdict, on_harm: Verdict) {
     violations.extend(on_harm.violations);
     verdict.set_violations(violations);
     verdict.warnings.extend(on_harm.warnings);
+    verdict.guards.extend(on_harm.guards);
+    verdict.policies.extend(on_harm.policies);
 }
 
-fn admit_chaos(context: Context<'_>, request: &Request, now: Timestamp) -> Ruling {
+fn admit_chaos(context: Context<'_>, request: &Request, now: Timestamp) -> Verdict {
     let Context { inventory, policies, .. } = context;
     if context.occasion != Occasion::Preview {
-        return judge(inventory, policies, request, now).into();
+        return judge(inventory, policies, request, now);
     }
-    let verdict = judge_again(inventory, policies, request, now);
-    let lacks_pods = verdict
-        .assessment
-        .iter()
-        .any(|assessed| has_unlisted_targets(&assessed.experiment, &assessed.blast, inventory));
-    Ruling { verdict, gap: lacks_pods.then_some(Gap::PodsNotInFiles) }
+
+    let mut verdict = judge_again(inventory, policies, request, now);
+    verdict.gap = gaps::of_chaos(&verdict, inventory);
+    if verdict.gap.is_some() {
+        verdict.passed = verdict.passed.map(|pass| Pass::not_checked(pass.reason));
+    }
+    verdict
 }
 
 /// Returns the object in firebreak's API group that a request creates or updates.
@@ -212,12 +175,18 @@ fn admit_own(
     request: &Request,
     object: &Object,
     now: Timestamp,
-) -> Option<Ruling> {
+) -> Option<Verdict> {
     let verdict = match object.reference().kind.as_str() {
         POLICY | EXEMPTION => admit_policy(context, request, object, now),
-        _ if object.is_terminating() => Verdict::passed(request, "it is being deleted"),
-        sanctioned::KIND => return Some(experiment::admit(context, request, object, now)),
-        crate::run::suite::KIND => return Some(suite::admit(context, request, object, now)),
+        _ if object.is_terminating() => {
+            return Some(Verdict::passed(request, Pass::harmless("it is being deleted")));
+        }
+        sanctioned::KIND => {
+            return Some(experiment::admit(context, request, object, now).by(Guard::Chaos));
+        }
+        crate::run::suite::KIND => {
+            return Some(suite::admit(context, request, object, now).by(Guard::Chaos));
+        }
         backup::KIND => configuration::backup_defaults(request, object, context.alongside),
         PROFILE => configuration::profile(request, object, context.inventory),
         "NotificationRoute" => configuration::route(request, object)?,
@@ -229,7 +198,7 @@ fn admit_own(
         }
         _ => validated(request, object, vec![configuration::unknown_kind(object)?]),
     };
-    Some(verdict.into())
+    Some(if verdict.passed.is_some() { verdict } else { verdict.by(Guard::Configuration) })
 }
 
 /// Validates a policy or an Exemption, and warns about likely mistakes in a valid one.
@@ -250,7 +219,7 @@ fn admit_policy(
         context.alongside.iter().filter_map(|other| PolicySet::compile([*other]).ok()).collect();
     let known: Vec<&PolicySet> = pending.iter().chain([context.policies]).collect();
     let lints = lint(object, &known, context.inventory);
-    verdict.warnings.extend(lints.into_iter().map(|lint| lint.message));
+    verdict.warnings.extend(lints.into_iter().map(|lint| lint.message.into()));
     verdict
 }
 

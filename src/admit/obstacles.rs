@@ -3,6 +3,7 @@
 
 use crate::api::experiment::native::{NativeSpec, PartitionDirection, PodRemoval};
 use crate::api::experiment::sanctioned::TargetRole;
+use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
 use crate::chaos::FaultTarget;
 use crate::guard::policy::ineffective;
@@ -58,8 +59,8 @@ impl Obstacle {
         Self { kind, message }
     }
 
-    pub(super) fn warning(&self) -> String {
-        crate::backup::truncate_warning(format!("it cannot run: {}", self.message))
+    pub(super) fn warning(&self) -> Advice {
+        advice!["it cannot run: ", &self.message]
     }
 }
 
@@ -177,10 +178,9 @@ fn unknown_primary(group: &Group, inventory: &Inventory) -> Option<String> {
     let unknown = format!("the primary of {group} is unknown, so no pod is known to be a replica");
     Some(match (has_operator(group), is_assumed) {
         (_, true) if group.profile().is_some() => return None,
-        (_, false) if group.profile().is_some() => format!(
-            "{unknown}; `firebreak databases {}/{}` shows why its profile finds no leader",
-            group.namespace, group.name
-        ),
+        (_, false) if group.profile().is_some() => {
+            format!("{unknown}, because its profile finds no leader")
+        }
         (true, true) => return None,
         (true, false) => format!(
             "{unknown}; use an operator version that reports it, because with spec.targets: Any a run can hit the primary"

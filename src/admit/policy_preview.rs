@@ -12,7 +12,7 @@ use crate::api::experiment::sanctioned::PreRunBackup;
 use crate::api::reason_traits::DependsOn;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
-use crate::guard::judge::{Verdict, applied_policies, judge, judge_without_object};
+use crate::guard::judge::{Verdict, judge, judge_without_object};
 use crate::guard::policy::{PolicySet, Reason, Violation};
 use crate::model::inventory::Inventory;
 use crate::run::native;
@@ -67,9 +67,8 @@ pub(crate) fn preview_policies(
 ) -> Result<PolicyPreview, String> {
     let context = PreviewContext { sanctioned, inventory, policies, user, now };
     let mut preview = PolicyPreview::default();
-    let add = |verdict: Verdict, request: Request| {
-        let applicable = applied_policies(&verdict, &request, inventory, policies, now);
-        preview.asked.extend(applicable);
+    let add = |verdict: Verdict, _| {
+        preview.asked.extend(verdict.policies);
         for violation in verdict.violations {
             if holds_at_run_time(&violation, sanctioned) && !preview.violations.contains(&violation)
             {

@@ -19,7 +19,7 @@ use crate::run::target;
 pub(crate) fn groups(experiment: &Object, view: &View, now: Timestamp) -> BTreeSet<GroupId> {
     let inventory = &*view.inventory;
     let request = Request::create(experiment.clone(), User::default());
-    let verdict = admit(Context::preview(inventory, &view.policies), &request, now).verdict;
+    let verdict = admit(Context::preview(inventory, &view.policies), &request, now);
     let impacts = verdict.assessment.iter().flat_map(|assessment| &assessment.blast.impacts);
     let mut groups: BTreeSet<GroupId> = impacts.map(|impact| impact.group).collect();
     let Ok(spec) = policy::read::<SanctionedExperimentSpec>(experiment) else {

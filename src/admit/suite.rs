@@ -8,15 +8,15 @@ use super::access::{Requirement, of_experiment};
 use super::configuration::validated;
 use super::obstacles::obstacles;
 use super::windows::closed_windows;
-use super::{Context, Gap, Occasion, Ruling, experiment};
+use super::{Context, Occasion, experiment};
 use crate::api::experiment::suite::{ExperimentSuiteStatus, ProofState};
 use crate::api::policy::GROUP;
-use crate::backup::truncate_warning;
+use crate::base::advice::{Advice, advice};
 use crate::base::calendar::duration::format_duration;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::chaos::Permission;
-use crate::guard::judge::{ImpactSummary, Verdict};
+use crate::guard::judge::{Gap, ImpactSummary, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, Violation};
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{Group, Inventory};
@@ -68,17 +68,17 @@ impl StepJudge<'_> {
             }
         }
         let context = Context { occasion: Occasion::Preview, ..self.context };
-        let ruling = experiment::admit(
+        let verdict = experiment::admit(
             context,
             &Request::create(experiment.clone(), User::default()),
             experiment,
             self.now,
         );
-        match ruling.no_run() {
-            Some(cause) if ruling.verdict.violations.is_empty() => {
+        match verdict.no_run() {
+            Some(cause) if verdict.violations.is_empty() => {
                 Err(("NoTarget".to_owned(), cause.to_owned()))
             }
-            Some(_) | None => Ok(ruling.verdict.violations),
+            Some(_) | None => Ok(verdict.violations),
         }
     }
 
@@ -99,10 +99,7 @@ impl StepJudge<'_> {
                 continue;
             };
             let name = &step.name;
-            for warning in logins::permission_warnings(&experiment, self.context.inventory)
-                .into_iter()
-                .map(truncate_warning)
-            {
+            for warning in logins::permission_warnings(&experiment, self.context.inventory) {
                 if !verdict.warnings.contains(&warning) {
                     verdict.warnings.push(warning);
                 }
@@ -111,9 +108,8 @@ impl StepJudge<'_> {
                 .ok()
                 .and_then(|spec| forecast::warning(&experiment, &spec, self.context.inventory));
             verdict.warnings.extend(
-                forecast.map(|warning| {
-                    truncate_warning(format!("{name} on {}: {warning}", group.name))
-                }),
+                forecast
+                    .map(|warning| Advice::from(format!("{name} on {}: {warning}", group.name))),
             );
             let judged = self.violations(&experiment);
             if let Some((reason, message)) = first_obstacle(&judged) {
@@ -122,7 +118,7 @@ impl StepJudge<'_> {
                 if judged.is_err() || self.context.occasion != Occasion::Preview {
                     verdict
                         .warnings
-                        .push(truncate_warning(format!("{name} cannot run on {group}: {message}")));
+                        .push(Advice::from(format!("{name} cannot run on {group}: {message}")));
                 }
             } else {
                 parts.push(if is_blocked {
@@ -133,7 +129,7 @@ impl StepJudge<'_> {
             }
             for mut violation in judged.unwrap_or_default() {
                 if violation.field == "spec.targets" {
-                    "remove the step, or let the policy allow it".clone_into(&mut violation.remedy);
+                    violation.remedy = "remove the step, or let the policy allow it".into();
                 }
                 violation.field = format!("spec.steps[{index}]");
                 verdict.violations.push(violation);
@@ -148,7 +144,7 @@ impl StepJudge<'_> {
         let planner = self.planner(suite, &observed);
         let status = planner.plan(&ExperimentSuiteStatus::default()).status;
         let halts = status.conditions.iter().filter(|ready| ready.status != "True");
-        verdict.warnings.extend(halts.map(|ready| format!("it starts no runs: {}", ready.message)));
+        verdict.warnings.extend(halts.map(|ready| advice!["it starts no runs: ", &ready.message]));
         let selected = status.selected;
         let every = suite.spec.every.0;
         let counts = format!(
@@ -182,7 +178,7 @@ impl StepJudge<'_> {
             .saturating_mul(suite.spec.steps.len() as u64);
         if interval.as_secs().saturating_mul(runs as u64).max(rests) > every.as_secs() {
             verdict.warnings.push(
-                "its runs do not fit into spec.every, so some steps will always be due".to_owned(),
+                "its runs do not fit into spec.every, so some steps will always be due".into(),
             );
         }
     }
@@ -220,10 +216,10 @@ pub(super) fn admit(
     request: &Request,
     object: &Object,
     now: Timestamp,
-) -> Ruling {
+) -> Verdict {
     let suite = match Suite::compile(object) {
         Ok(suite) => suite,
-        Err(problems) => return validated(request, object, problems).into(),
+        Err(problems) => return validated(request, object, problems),
     };
     let judge = StepJudge { context, now };
     let selected = suite.select(context.inventory);
@@ -231,10 +227,10 @@ pub(super) fn admit(
     let mut verdict = Verdict::of(request, Vec::new());
     let Some((_, first)) = selected.first() else {
         let cause = context.inventory.unavailable().unwrap_or("it selects no database");
-        verdict.warnings.push(format!("its runs were not judged: {cause}"));
+        verdict.warnings.push(format!("its runs were not judged: {cause}").into());
         let gap =
             if context.inventory.is_from_manifests() { Gap::TargetNotInFiles } else { Gap::NoRun };
-        return Ruling { verdict, gap: is_preview.then(|| gap(cause.to_owned())) };
+        return Verdict { gap: is_preview.then(|| gap(cause.to_owned())), ..verdict };
     };
     for engine in suite.spec.selector.engines.iter().flatten() {
         if !selected
@@ -244,7 +240,7 @@ pub(super) fn admit(
         {
             verdict
                 .warnings
-                .push(truncate_warning(format!("no selected database has the engine {engine:?}")));
+                .push(Advice::from(format!("no selected database has the engine {engine:?}")));
         }
     }
     if is_preview {
@@ -259,7 +255,7 @@ pub(super) fn admit(
     if is_preview {
         verdict.set_violations(violations);
     }
-    verdict.into()
+    verdict
 }
 
 /// Returns the progress of a suite's databases: its status without the passes that have expired since,

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::{Context, Occasion, admit};
+use crate::base::advice::Advice;
 use crate::base::request::Request;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::ledger::{Reservation, with_reservations};
@@ -34,7 +35,7 @@ pub fn judge_with_reservations(
 /// Adds the other reservations to a denial as warnings, since they may be its cause.
 pub(crate) fn warn_of_reservations(mut verdict: Verdict, others: &[Reservation]) -> Verdict {
     if verdict.decision == Decision::Deny {
-        verdict.warnings.extend(others.iter().map(ToString::to_string));
+        verdict.warnings.extend(others.iter().map(|other| Advice::from(other.to_string())));
     }
     verdict
 }
@@ -50,6 +51,6 @@ impl View {
     /// Decides on a request to the API server.
     pub(crate) fn admit(&self, request: &Request, now: Timestamp) -> Verdict {
         let context = Context::new(Occasion::Apply, &self.inventory, &self.policies);
-        admit(context, request, now).verdict
+        admit(context, request, now)
     }
 }

@@ -8,6 +8,7 @@ use super::experiment::sanctioned::SubjectSpec;
 use crate::api::common::namespaces;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::policy::Selector;
+use crate::base::advice::{Advice, Command, Destination, StoredAdvice};
 use crate::base::object::{ObjectRef, group_version};
 
 /// While an EmergencyStop exists, new chaos in its scope is denied and live chaos is ended, whoever
@@ -120,6 +121,9 @@ pub(crate) struct StoppedObject {
     /// Command that ends it, unless it has stopped or only its tool can go on.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) command: Option<String>,
+    /// The arguments of that command, from which a client writes it for its own context.
+    #[serde(default, skip_serializing_if = "StoredAdvice::is_empty")]
+    arguments: StoredAdvice,
 }
 
 /// How far a chaos object has stopped.
@@ -140,7 +144,7 @@ impl StoppedObject {
         it: &ObjectRef,
         state: StopState,
         message: String,
-        command: Option<String>,
+        command: Option<Command>,
     ) -> Self {
         Self {
             api_version: it.api_version(),
@@ -149,8 +153,20 @@ impl StoppedObject {
             name: it.name.clone(),
             state,
             message,
-            command,
+            command: command.as_ref().map(Command::plain),
+            arguments: command.map(Advice::from).unwrap_or_default().into(),
         }
+    }
+
+    pub(crate) fn set_command(&mut self, command: Option<Command>) {
+        self.command = command.as_ref().map(Command::plain);
+        self.arguments = command.map(Advice::from).unwrap_or_default().into();
+    }
+
+    /// Writes its command for a reader of a report.
+    pub(crate) fn address(&mut self, destination: &Destination) {
+        let arguments = std::mem::take(&mut self.arguments).advice();
+        self.command = arguments.commands().next().map(|command| command.line(destination));
     }
 
     pub(crate) fn reference(&self) -> ObjectRef {

@@ -45,7 +45,8 @@ pub(crate) use dialect::Dialect;
 pub(crate) use dialect::{Companions, is_companion_name};
 use dialect::{DialectContext, Proposal};
 pub(crate) use dialect::{
-    Prerequisites, VERIFY_STORAGE, needs_verified_storage, plugin_rollout, storage_step,
+    Prerequisites, VERIFY_STORAGE, enabling_step, needs_verified_storage, plugin_rollout,
+    storage_step,
 };
 use merge::Additions;
 pub(crate) use pending::{may_pass, pending_reason, without_outcome};

@@ -4,6 +4,7 @@ use super::record::Record;
 use super::{
     BackupSkip, BackupSkipReason, DatabaseKind, Defaults, InjectionContext, inject, kinds,
 };
+use crate::base::advice::{Advice, Destination, command};
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
 
@@ -43,10 +44,11 @@ pub(crate) fn pending_reason(
         None => {
             let kind = kinds().find(|kind| database.is(kind.group, kind.kind));
             let resource = kind.map(DatabaseKind::resource)?;
-            Some(format!(
-                "its next update adds them; to send one now, run: kubectl patch {resource} {} --namespace {} --type merge --patch '{{}}'",
-                reference.name, reference.namespace
-            ))
+            let update = command!("kubectl patch {} {}", resource, reference.name)
+                .namespace(&reference.namespace)
+                .args(["--type", "merge", "--patch", "{}"]);
+            let step = Advice::run("its next update adds them; to send one now, run", update);
+            Some(step.sentence(Destination::CURRENT))
         }
         Some(skip) if skip.why == BackupSkipReason::Update => Some(format!(
             "{}; when a restart is acceptable, run the commands that this prints for this database: firebreak plan --backup --context",

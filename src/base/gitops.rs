@@ -2,8 +2,8 @@
 
 use std::fmt;
 
+use crate::base::advice::{Command, command};
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 
 /// Field manager of firebreak's writes and printed commands. Flux removes the fields of any manager
 /// whose name starts with `kubectl`.
@@ -45,18 +45,24 @@ pub(crate) struct Deployer {
 
 impl Deployer {
     /// Returns the commands that pause and resume it.
-    pub(crate) fn pause_and_resume(&self) -> [String; 2] {
+    pub(crate) fn pause_and_resume(&self) -> [Command; 2] {
         let (namespace, name) = self.name.split_once('/').unwrap_or(("argocd", &self.name));
-        let object = format!(
-            "{} --namespace {}",
-            shell_quote(&format!("{}/{name}", self.kind.to_lowercase())),
-            shell_quote(namespace)
-        );
+        let object = format!("{}/{name}", self.kind.to_lowercase());
         if self.tool == "Flux" {
-            [true, false].map(|is_paused| format!("kubectl patch {object} --type merge -p '{{\"spec\":{{\"suspend\":{is_paused}}}}}'"))
-        } else {
-            ["=true", "-"].map(|change| format!("kubectl annotate --overwrite {object} argocd.argoproj.io/skip-reconcile{change}"))
+            return [true, false].map(|is_paused| {
+                let patch = serde_json::json!({"spec": {"suspend": is_paused}});
+                command!(
+                    "kubectl patch {} --namespace {} --type merge -p {}",
+                    object,
+                    namespace,
+                    patch
+                )
+            });
         }
+
+        ["=true", "-"].map(|change| {
+            command!("kubectl annotate --overwrite {} --namespace {} argocd.argoproj.io/skip-reconcile{}", object, namespace, change)
+        })
     }
 
     /// Reads the marks by which the controllers track their objects. An object with an owner has

@@ -1,11 +1,11 @@
-//! Objects, selectors, YAML, time and quoting. Nothing here knows what a database is.
+//! Objects, selectors, YAML, time and advice. Nothing here knows what a database is.
 
 pub mod object;
 pub mod selector;
 pub(crate) mod selector_text;
 pub(crate) mod glob;
 pub mod request;
-pub(crate) mod shell;
+pub mod advice;
 pub(crate) mod address;
 pub(crate) mod stable_hash;
 pub(crate) mod backoff;

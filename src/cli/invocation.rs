@@ -11,7 +11,7 @@ use clap::{ArgMatches, Command, FromArgMatches};
 use super::completion::Completion;
 use super::flags::{CommandLine, NO_HEADERS, REQUEST_TIMEOUT};
 use super::{Cli, command, help};
-use crate::cli::inputs::live::LiveClusterArgs;
+use crate::base::advice::Destination;
 use crate::cli::terminal::output::Conversion;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::{Outcome, columns};
@@ -25,16 +25,14 @@ const PLUGIN_COMPLETION: &str = "kubectl_complete-firebreak";
 /// What the process was started for.
 pub(super) enum Invocation {
     Command(Cli),
-    /// A command that prints text about the cluster of this context, which is not the current one.
-    CommandInOtherContext(Cli, String),
     /// A command whose JSON output is to be printed in another form.
     ConvertedCommand(Cli, Conversion),
     /// A request for completions, with its response.
     Completion(String, Outcome),
 }
 
-/// Parses the process arguments. Exits the process after printing help or a usage error.
-pub(super) fn parse_args() -> Invocation {
+/// Parses the process arguments, and returns the cluster that they name too. Exits the process after printing help or a usage error.
+pub(super) fn parse_args() -> (Invocation, Destination) {
     let mut args = std::env::args_os();
     let argv0 = PathBuf::from(args.next().unwrap_or_default());
     let args: Vec<OsString> = args.collect();
@@ -46,13 +44,14 @@ pub(super) fn parse_args() -> Invocation {
             // kubectl takes the last line as a directive of Cobra: 4 turns off the completion of paths.
             let directive = if candidates.is_some() { ":4" } else { ":0" };
             let lines = candidates.into_iter().flatten().chain([directive.to_owned()]);
-            return Invocation::Completion(lines.map(|line| line + "\n").collect(), Outcome::Fine);
+            let text = lines.map(|line| line + "\n").collect();
+            return (Invocation::Completion(text, Outcome::Fine), Destination::default());
         }
         (_, [first, words @ ..]) if first == "__complete" => {
             let names = Completion::new(&root, words).names();
             let outcome = Outcome::from_counts(usize::from(names.is_none()), 0);
             let lines = names.into_iter().flatten().map(|name| name + "\n");
-            return Invocation::Completion(lines.collect(), outcome);
+            return (Invocation::Completion(lines.collect(), outcome), Destination::default());
         }
         (Some(PLUGIN), _) => "kubectl firebreak",
         _ => "firebreak",
@@ -60,7 +59,11 @@ pub(super) fn parse_args() -> Invocation {
     parse(&root, name, &args).unwrap_or_else(|error| error.exit())
 }
 
-fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invocation, clap::Error> {
+fn parse(
+    root: &Command,
+    name: &'static str,
+    args: &[OsString],
+) -> Result<(Invocation, Destination), clap::Error> {
     let is_help = |arg: &OsString| ["help", "--help", "-h"].iter().any(|word| arg == word);
     let lists_all = matches!(args, [first, second] if is_help(first) && second == "--all");
     let args = if lists_all { &args[..1] } else { args };
@@ -100,28 +103,36 @@ fn parse(root: &Command, name: &'static str, args: &[OsString]) -> Result<Invoca
         columns::leave_out_headers();
     }
     let mut formats = matches.try_get_raw("format").ok().flatten().into_iter().flatten();
-    let is_text = formats.clone().all(|format| format == "text" || format == "wide");
-    if is_text && let Some(context) = other_context(matches) {
-        return Ok(Invocation::CommandInOtherContext(cli, context));
-    }
     match formats.find_map(|format| Conversion::named(format.to_str()?)) {
-        None => Ok(Invocation::Command(cli)),
+        None => Ok((Invocation::Command(cli), destination(matches))),
         Some(_) if matches.try_contains_id("file").unwrap_or_default() => {
             let message =
                 "--file cannot be combined with -o yaml; redirect standard output instead";
             Err(parser.error(ErrorKind::ArgumentConflict, message))
         }
-        Some(conversion) => Ok(Invocation::ConvertedCommand(cli, conversion)),
+        Some(conversion) => {
+            Ok((Invocation::ConvertedCommand(cli, conversion), destination(matches)))
+        }
     }
 }
 
-/// Returns the context that `--context` names, unless that is the current one.
-fn other_context(matches: &ArgMatches) -> Option<String> {
-    let named = matches.try_get_one::<String>("context").ok()?.filter(|name| !name.is_empty())?;
-    let mut unnamed = LiveClusterArgs::default();
-    unnamed.kubeconfig = matches.try_get_one::<PathBuf>("kubeconfig").ok()?.cloned();
-    let current = unnamed.with_context_name().context?;
-    (current != *named).then(|| named.clone())
+/// Returns the cluster that the flags of a command name.
+fn destination(matches: &ArgMatches) -> Destination {
+    let values = |id: &str| -> Vec<String> {
+        let given = matches.try_get_raw(id).ok().flatten().into_iter().flatten();
+        given
+            .filter(|value| !value.is_empty())
+            .map(|value| value.to_string_lossy().into_owned())
+            .collect()
+    };
+
+    Destination {
+        kubeconfig: values("kubeconfig").pop(),
+        context: values("context").pop(),
+        user: values("read_as").pop(),
+        groups: values("read_as_group"),
+        worlds: values("world"),
+    }
 }
 
 fn innermost(matches: &ArgMatches) -> &ArgMatches {
@@ -169,7 +180,7 @@ mod tests {
 
     fn parse_line(line: &str) -> Result<Invocation, clap::Error> {
         let args: Vec<OsString> = line.split(' ').map(OsString::from).collect();
-        parse(&command(), "firebreak", &args)
+        parse(&command(), "firebreak", &args).map(|(invocation, _)| invocation)
     }
 
     /// Asserts that a subcommand takes flags before and after its name. clap parses what precedes `--help`.

@@ -21,7 +21,6 @@ use std::process::ExitCode;
 
 use clap::{CommandFactory as _, Parser, Subcommand};
 
-use crate::base::shell::shell_quote;
 use commands::approve::ApproveArgs;
 use commands::audit::AuditArgs;
 use commands::backups::BackupsArgs;
@@ -63,11 +62,11 @@ use inputs::fleet::InFleet;
 use inputs::project::InProject;
 use invocation::Invocation;
 use terminal::is_broken_pipe;
-use terminal::other_context::{ObservingWriter, has_printed_bare_command};
 use terminal::output::ConvertingWriter;
 use terminal::sanitize::print_diagnostic;
 
 use crate::api::policy::edition::Edition;
+use crate::base::advice::Destination;
 
 pub(crate) use terminal::Outcome;
 
@@ -223,19 +222,9 @@ fn command() -> clap::Command {
 #[must_use]
 pub fn run() -> ExitCode {
     let mut out = anstream::AutoStream::auto(std::io::stdout()).lock();
-    let outcome = match invocation::parse_args() {
+    let (invocation, destination) = invocation::parse_args();
+    let outcome = match invocation {
         Invocation::Command(cli) => dispatch(&cli.command, &mut out),
-        Invocation::CommandInOtherContext(cli, context) => {
-            let outcome = dispatch(&cli.command, &mut ObservingWriter::new(out));
-            let code = exit_code(outcome);
-            if has_printed_bare_command() {
-                print_diagnostic(&format!(
-                    "note: add --context {} to each command above that uses the cluster and names no context, because your current one is another",
-                    shell_quote(&context)
-                ));
-            }
-            return code;
-        }
         Invocation::ConvertedCommand(cli, conversion) => {
             let mut out = ConvertingWriter::new(out, conversion);
             let outcome = dispatch(&cli.command, &mut out);
@@ -246,11 +235,11 @@ pub fn run() -> ExitCode {
             out.write_all(text.as_bytes()).map(|()| outcome).map_err(Into::into)
         }
     };
-    exit_code(outcome)
+    exit_code(outcome, &destination)
 }
 
 /// Prints the error, if there is one.
-fn exit_code(outcome: anyhow::Result<Outcome>) -> ExitCode {
+fn exit_code(outcome: anyhow::Result<Outcome>, destination: &Destination) -> ExitCode {
     match outcome {
         Ok(Outcome::Fine) => ExitCode::SUCCESS,
         Ok(Outcome::Denied) => ExitCode::from(1),
@@ -258,7 +247,7 @@ fn exit_code(outcome: anyhow::Result<Outcome>) -> ExitCode {
         Ok(Outcome::Ended(code)) => ExitCode::from(code),
         Err(error) if is_broken_pipe(&error) => ExitCode::from(2),
         Err(error) => {
-            print_diagnostic(&format!("{error:#}"));
+            print_diagnostic(&terminal::error_text(&error, destination));
             ExitCode::from(2)
         }
     }

@@ -39,7 +39,7 @@
     standbyNamesPre standbyNamesPost nodeLabelsAntiAffinity backupID backupId beginWal endWal systemID targetLSN
     currentPrimary targetPrimary connectionParameters:dbname connectionParameters:user
   keywords: >-
-    dataDurability backupOwnerReference snapshotOwnerReference ensure disabledDefaultServices encoding locale localeCollate
+    expirations:* dataDurability backupOwnerReference snapshotOwnerReference ensure disabledDefaultServices encoding locale localeCollate
     localeProvider icuLocale builtinLocale connectionParameters:sslmode shm temporaryData targetTime validUntil targetTLI targetXID
     annotations:cnpg.io/* annotations:alpha.cnpg.io/*
   whole: annotations:cnpg.io/fencedInstances

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use super::finding::{Findings, Proof};
 use super::{Domain, Limits, Reason, Severity, Subject};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::{format_age, format_duration};
 use crate::guard::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::guard::deletion::{self, Effect};
@@ -53,8 +54,17 @@ pub(super) fn check(subject: &Subject<'_>, limits: Limits, findings: &mut Findin
     if let Some(time) = database.replaced_deletion() {
         let Group { namespace, name, .. } = subject.group;
         findings
-            .add(Reason::EmptySuccessor, format!("a database of this name was deleted at {time:.0}, and this one has new volumes"))
-            .fix(format!("to get the old data back, run `firebreak undelete {namespace}/{name}`; if it is not needed, accept this risk"));
+            .add(
+                Reason::EmptySuccessor,
+                format!(
+                    "a database of this name was deleted at {time:.0}, and this one has new volumes"
+                ),
+            )
+            .fix(advice![
+                "to get the old data back, run ",
+                command!("firebreak undelete {}/{}", namespace, name),
+                "; if it is not needed, accept this risk"
+            ]);
     }
     check_stores(subject, database, findings);
     check_deletions(subject, limits, findings);
@@ -67,6 +77,7 @@ fn report(
     findings: &mut Findings,
 ) {
     let minutes = |age: &Duration| format_duration(Duration::from_mins(age.as_secs().div_ceil(60)));
+    let is_archive = matches!(problem, Problem::ArchiveFailing(_));
     let evidence = match problem {
         Problem::NoBackup(NoBackup::Missing) => "no backup has completed".to_owned(),
         Problem::NoBackup(NoBackup::Unusable(flaw)) => {
@@ -77,6 +88,9 @@ fn report(
             "the latest backup is {} old, and the limit is {}",
             minutes(age),
             format_duration(*limit)
+        ),
+        Problem::ArchiveFailing(cause) if is_postgres(subject) => format!(
+            "its log archive does not work: {cause}; PostgreSQL keeps all WAL until it does, so the volume will fill"
         ),
         Problem::ArchiveFailing(cause) => format!("its log archive does not work: {cause}"),
         Problem::ArchiveStalled { lag, .. } => format!(
@@ -97,6 +111,13 @@ fn report(
         Proof::Restore
     };
     let finding = findings.add(reason, evidence).proof(proof);
+    if is_archive {
+        // It is broken now, and it is the cause of the other problems.
+        finding.is_present = true;
+        finding.evidence.rotate_right(1);
+        finding.fix = repair_archive(subject);
+    }
+
     if problem.is_unknown() {
         finding.about("age");
     } else if matches!(problem, Problem::Unscheduled(_)) {
@@ -105,50 +126,74 @@ fn report(
     finding.fix(fix(subject, database, problem));
 }
 
-/// Returns how to set backups up. The commands that do so need a live cluster.
-fn setup_steps(subject: &Subject<'_>) -> &'static str {
-    let operator = DatabaseOperator::of_database(subject.group);
-    match operator.and_then(|operator| operator.backup_plugin.as_ref()) {
-        Some(plugin) if subject.inventory.is_from_manifests() => plugin.manual_setup,
-        Some(_) | None => subject.settings().backups,
+fn is_postgres(subject: &Subject<'_>) -> bool {
+    subject.database.engine.starts_with("postgresql")
+}
+
+/// An operator's status has little more than an exit code, and the log of the primary has the error.
+fn repair_archive(subject: &Subject<'_>) -> Advice {
+    let correct =
+        "correct what it names, which is usually the credentials or the address of the store";
+    match subject.primaries().first() {
+        Some(primary) if is_postgres(subject) => {
+            let pod = subject.inventory.pod(*primary);
+            let logs = command!(
+                "kubectl logs {} --namespace {} --all-containers --tail 100",
+                pod.name,
+                pod.namespace
+            );
+            advice!["read the error of the archiver in ", logs].then(correct)
+        }
+        Some(_) | None => Advice::from("read the error in the log of its archiver").then(correct),
     }
 }
 
-fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -> String {
+/// Returns how to set backups up. The commands that do so need a live cluster.
+fn setup_steps(subject: &Subject<'_>) -> Advice {
+    let operator = DatabaseOperator::of_database(subject.group);
+    match operator.and_then(|operator| operator.backup_plugin.as_ref()) {
+        Some(plugin) if subject.inventory.is_from_manifests() => (plugin.manual_setup)(),
+        Some(_) | None => (subject.settings().backups)(),
+    }
+}
+
+fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -> Advice {
     if let Some(remedy) = database.remedy(problem) {
-        return remedy.to_owned();
+        return remedy.into();
     }
     let configure = setup_steps(subject);
     match problem {
         Problem::NoBackup(NoBackup::Missing) | Problem::Stale { .. } => match database.plan() {
             Plan::Scheduled | Plan::OfTool(_) => {
-                "take a backup, and find out why its schedule has produced no recent one".to_owned()
+                "take a backup, and find out why its schedule has produced no recent one".into()
             }
             Plan::Ineffective(cause) => {
-                format!("correct or resume its schedule, and take a backup: {cause}")
+                format!("correct or resume its schedule, and take a backup: {cause}").into()
             }
-            Plan::StoreOnly => REPAIR_SCHEDULE.to_owned(),
-            Plan::Missing | Plan::PossibleDump | Plan::Unseen => configure.to_owned(),
+            Plan::StoreOnly => REPAIR_SCHEDULE.into(),
+            Plan::Missing | Plan::PossibleDump | Plan::Unseen => configure,
         },
-        Problem::NoBackup(NoBackup::Unusable(_)) => "take a new backup".to_owned(),
+        Problem::NoBackup(NoBackup::Unusable(_)) => "take a new backup".into(),
         Problem::NoBackup(NoBackup::Unknown(_)) if subject.inventory.list_errors().is_empty() => {
-            format!("if it has no backups, {configure}")
+            advice!["if it has no backups, ", configure]
         }
-        Problem::NoBackup(NoBackup::Unknown(_)) => format!(
-            "read the cluster with the permission to list its backups; if it has none, {configure}"
-        ),
-        Problem::ArchiveFailing(_) | Problem::ArchiveStalled { .. } => {
-            "repair the log archiver".to_owned()
+        Problem::NoBackup(NoBackup::Unknown(_)) => advice![
+            "read the cluster with the permission to list its backups; if it has none, ",
+            configure
+        ],
+        Problem::ArchiveFailing(_) | Problem::ArchiveStalled { .. } => repair_archive(subject),
+        Problem::Unscheduled(Some(cause)) => {
+            format!("correct or resume its schedule: {cause}").into()
         }
-        Problem::Unscheduled(Some(cause)) => format!("correct or resume its schedule: {cause}"),
-        Problem::Unscheduled(None) => REPAIR_SCHEDULE.to_owned(),
-        Problem::DrillFailed(drill) => format!(
-            "fix what `firebreak status {}/{}` shows, and run the drill again",
-            subject.group.namespace, drill.run
-        ),
+        Problem::Unscheduled(None) => REPAIR_SCHEDULE.into(),
+        Problem::DrillFailed(drill) => advice![
+            "fix what ",
+            command!("firebreak status {}/{}", subject.group.namespace, drill.run),
+            " shows, and run the drill again"
+        ],
         Problem::Stuck { .. } => {
             "make sure that it no longer copies data, and then delete its Backup object or Job"
-                .to_owned()
+                .into()
         }
     }
 }
@@ -251,7 +296,7 @@ fn check_deletions(subject: &Subject<'_>, limits: Limits, findings: &mut Finding
     };
     let remedy = gap.obstacle.unwrap_or("store its backups outside the cluster");
     findings.add(Reason::DeletionUnrecoverable, evidence).about(deleted).fix(format!(
-        "{confirmed}{remedy}; until then, only a policy with `spec.deletions` denies the deletion"
+        "{confirmed}{remedy}; until then, only the guard on data stands between one request and the loss"
     ));
 }
 
@@ -273,9 +318,11 @@ pub(super) fn report_planned(
             findings,
         ),
         BackupLink::Namespace => {
-            findings
-                .add(Reason::BackupUnknown, evidence)
-                .fix("verify that with `firebreak backups` in the cluster");
+            findings.add(Reason::BackupUnknown, evidence).fix(advice![
+                "verify that with ",
+                command!("firebreak backups"),
+                " in the cluster"
+            ]);
             findings.lower(Reason::BackupUnknown, Severity::Low);
         }
         BackupLink::Name => {
@@ -293,7 +340,7 @@ pub(super) fn report_planned(
 pub(super) fn report_unplanned(engine: &str, findings: &mut Findings) {
     findings
         .add(Reason::BackupUnknown, "the manifests show no backup of it")
-        .fix(Settings::WORKLOAD.backups);
+        .fix((Settings::WORKLOAD.backups)());
     if is_cache(engine) {
         findings.lower(Reason::BackupUnknown, Severity::Low);
     }
@@ -377,5 +424,5 @@ fn report_in_cluster(subject: &Subject<'_>, pods: &[PodId], findings: &mut Findi
     let field = path.split(".*").next().unwrap_or(path);
     finding
         .proof(Proof::Restore)
-        .fix(format!("first create a bucket outside the cluster, and a Secret with its credentials; then name it in `{field}` of the {owner} and take a backup, and keep the old store until that has been restored"));
+        .fix(Advice::from("create a bucket outside the cluster, and a Secret with its credentials").then(format!("name it in `{field}` of the {owner} and take a backup, and keep the old store until that has been restored")));
 }

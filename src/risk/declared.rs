@@ -2,6 +2,7 @@
 
 use super::finding::{Finding, Findings};
 use super::{Limits, Reason, Severity, acceptance, backups, volumes};
+use crate::base::advice::Advice;
 use crate::model::assessment::{Plan, is_cache, needs_backup, plan_of_tools};
 use crate::model::inventory::{ACCEPT_RISK, Declared, GroupId, Inventory};
 
@@ -27,7 +28,7 @@ pub(crate) fn assess_declared(
     if let Some(field) = declared.regenerated_password.as_ref().filter(|_| !is_volatile) {
         findings
             .add(Reason::SyncReplacesPassword, format!("Argo CD renders {source} without `lookup`, so each render generates another password, and the server keeps the first"))
-            .fix(format!("first copy the passwords that the server accepts into a Secret of another name, with the keys of the chart's; then name that in `{field}`"));
+            .fix(Advice::from("copy the passwords that the server accepts into a Secret of another name, with the keys of the chart's").then(format!("name that in `{field}`")));
     }
     if is_volatile && is_cache(engine) {
         findings.lower(Reason::NodeLossTakesAllMembers, Severity::Low);
@@ -74,7 +75,7 @@ fn check_size(declared: &Declared, findings: &mut Findings) {
         }
         Some(2) if declared.needs_majority => findings
             .add(Reason::NodeLossTakesQuorum, format!("{source} installs {engine} with 2 members, and a majority needs both"))
-            .fix(format!("first make sure that a third node can take a member; then raise {field} to 3")),
+            .fix(Advice::from("make sure that a third node can take a member").then(format!("raise {field} to 3"))),
         Some(_) => {}
     }
 }
@@ -91,8 +92,18 @@ fn check_backups(
     }
     match &has_backups.field {
         Some(field) if declared.owns_backups && has_backups.value == Some(false) => findings
-            .add(Reason::NoBackup, format!("without `{field}`, {source} takes no backups, not counting BackupDefaults"))
-            .fix(format!("first create a bucket outside the cluster, and a Secret with its credentials; then set up `{field}` as the manual of its chart or operator says")),
+            .add(
+                Reason::NoBackup,
+                format!(
+                    "without `{field}`, {source} takes no backups, not counting BackupDefaults"
+                ),
+            )
+            .fix(
+                Advice::from(
+                    "create a bucket outside the cluster, and a Secret with its credentials",
+                )
+                .then(format!("set up `{field}` as the manual of its chart or operator says")),
+            ),
         Some(_) | None => backups::report_unplanned(&declared.engine, findings),
     }
 }

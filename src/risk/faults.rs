@@ -5,9 +5,16 @@ use super::finding::{Findings, Proof};
 use super::{Limits, Reason, Subject};
 use crate::api::experiment::sanctioned::TargetRole;
 use crate::api::experiment::status::RunOutcome;
+use crate::base::advice::{Advice, advice, command};
 use crate::model::assessment::age_of;
 
-const SCHEDULE: &str = "schedule these faults; `firebreak init suite` prints a suite to start with";
+fn schedule() -> Advice {
+    advice![
+        "schedule these faults; ",
+        command!("firebreak init suite"),
+        " prints a suite to start with"
+    ]
+}
 
 pub(super) fn check(
     subject: &Subject<'_>,
@@ -45,10 +52,11 @@ pub(super) fn check(
             Some(run) if run.outcome != Some(RunOutcome::Passed) => (
                 Reason::FaultFailed,
                 format!("run {} did not pass at {} ({})", run.name, run.time.0, run.reason),
-                format!(
-                    "fix what `firebreak status {}/{}` shows, and run it again",
-                    run.namespace, run.name
-                ),
+                advice![
+                    "fix what ",
+                    command!("firebreak status {}/{}", run.namespace, run.name),
+                    " shows, and run it again"
+                ],
             ),
             // The findings about backups cover restores.
             _ if kind == FaultKind::Restore
@@ -61,12 +69,10 @@ pub(super) fn check(
             {
                 continue;
             }
-            Some(run) => (
-                Reason::FaultNotRecent,
-                format!("last passed at {}", run.time.0),
-                SCHEDULE.to_owned(),
-            ),
-            None => (Reason::FaultNeverPassed, "no conclusive run".to_owned(), SCHEDULE.to_owned()),
+            Some(run) => {
+                (Reason::FaultNotRecent, format!("last passed at {}", run.time.0), schedule())
+            }
+            None => (Reason::FaultNeverPassed, "no conclusive run".to_owned(), schedule()),
         };
         let name = kind.name();
         findings.add(reason, format!("{name}: {evidence}")).about(name).proof(proof).fix(fix);

@@ -9,26 +9,27 @@ use super::fix::{Need, Remedy};
 use super::{Reason, Severity};
 use crate::api::experiment::sanctioned::TargetRole;
 use crate::api::policy::{GROUP, VERSION};
+use crate::base::advice::{Advice, advice, command};
 use crate::model::inventory::{Group, GroupId};
 use crate::run::sanctioned::{KIND, MAX_NAME_LEN};
 
 /// The experiment for a real weakness causes the outage that the finding warns of.
 const SAFELY: &str = "in staging first";
 
-/// Joins the steps of a fix, of which the first may start with "first".
-pub(super) const THEN: &str = "; then ";
-
 /// One weakness of one database.
 pub(crate) struct Finding {
     pub(crate) group: GroupId,
     pub(crate) reason: Reason,
     pub(crate) severity: Severity,
+    /// Whether something is broken now. The others say what could happen.
+    pub(crate) is_present: bool,
     /// The nodes, zones, budgets or kinds of fault that it is about.
     pub(crate) subjects: Vec<String>,
     pub(crate) evidence: Vec<String>,
-    /// One sentence. Several steps are joined by [`THEN`], and `NAMESPACE/NAME` stands for the database, so that
-    /// databases can share a fix.
-    pub(crate) fix: String,
+    /// [`ANY_DATABASE`] stands for the database in it, so that databases can share a fix.
+    ///
+    /// [`ANY_DATABASE`]: crate::base::advice::ANY_DATABASE
+    pub(crate) fix: Advice,
     pub(crate) remedy: Remedy,
     /// What the fix has to achieve, until it is found.
     pub(super) need: Option<Need>,
@@ -53,8 +54,8 @@ pub(crate) enum Proof {
 }
 
 impl Proof {
-    pub(crate) fn describe(self, group: &Group) -> String {
-        match self {
+    pub(crate) fn describe(self, group: &Group) -> Advice {
+        let description = match self {
             Self::Partition(TargetRole::Primary, _) => format!("cut off the primary, {SAFELY}"),
             Self::Partition(_, count) => format!("cut off {count} of its members, {SAFELY}"),
             Self::Delete(TargetRole::Primary) => format!("delete the primary, {SAFELY}"),
@@ -62,15 +63,16 @@ impl Proof {
             Self::Drain(count) => {
                 format!("drain {count} of its members from their nodes, {SAFELY}")
             }
-            Self::Restore => format!(
-                "run the drill that `firebreak init drill {}/{}` prints",
-                group.namespace, group.name
-            ),
+            Self::Restore => {
+                let draft = command!("firebreak init drill {}/{}", group.namespace, group.name);
+                return advice!["run the drill that ", draft, " prints"];
+            }
             Self::FailedDrill => "run the failed drill again".to_owned(),
             Self::Library => {
                 "adapt a fault of this kind from the library of experiments".to_owned()
             }
-        }
+        };
+        description.into()
     }
 
     /// Returns a SanctionedExperiment without a schedule, if firebreak can inject the fault itself.
@@ -129,24 +131,17 @@ impl Finding {
     }
 
     /// Returns the fix, with the name of its database in it.
-    pub(crate) fn fix_for(&self, group: &Group) -> String {
-        self.fix.replace("NAMESPACE/NAME", &format!("{}/{}", group.namespace, group.name))
-    }
-
-    /// Returns the steps of that fix, in order.
-    pub(crate) fn steps_for(&self, group: &Group) -> Vec<String> {
-        let fix = self.fix_for(group);
-        let steps = fix.strip_prefix("first ").unwrap_or(&fix).split(THEN);
-        steps.map(|step| step.replacen(", first ", ", ", 1)).collect()
+    pub(crate) fn fix_for(&self, group: &Group) -> Advice {
+        self.fix.clone().for_database(&format!("{}/{}", group.namespace, group.name))
     }
 
     pub(crate) fn level(&self) -> Level {
         if self.accepted.is_some() { Level::Accepted } else { Level::Open(self.severity) }
     }
 
-    /// Returns the key by which findings are sorted.
-    pub(crate) fn rank(&self) -> (Level, Severity) {
-        (self.level(), self.severity)
+    /// Returns the key by which findings are sorted. What is broken now comes first.
+    pub(crate) fn rank(&self) -> (bool, bool, Severity) {
+        (self.accepted.is_some(), !self.is_present, self.severity)
     }
 
     pub(super) fn about(&mut self, subject: impl Into<String>) -> &mut Self {
@@ -161,7 +156,7 @@ impl Finding {
     }
 
     /// Sets the fix, unless earlier evidence came with one.
-    pub(super) fn fix(&mut self, fix: impl Into<String>) {
+    pub(super) fn fix(&mut self, fix: impl Into<Advice>) {
         if self.fix.is_empty() && self.need.is_none() {
             self.fix = fix.into();
         }
@@ -192,9 +187,11 @@ impl Findings {
             group: self.group,
             reason,
             severity: reason.severity(),
+            is_present: [Reason::NotServing, Reason::MembersDown, Reason::DependencyDown]
+                .contains(&reason),
             subjects: Vec::new(),
             evidence: Vec::new(),
-            fix: String::new(),
+            fix: Advice::default(),
             remedy: Remedy::default(),
             need: None,
             proof: None,

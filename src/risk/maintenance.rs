@@ -4,6 +4,7 @@ use super::dependencies::left_after;
 use super::scheduler::{Moves, Scheduler};
 use super::{Domain, Subject, distinct, healthy};
 use crate::model::inventory::{DependencyRole, GroupId, Inventory, NodeId, PodId, SoleWriter};
+use crate::operators::Promotion;
 
 /// Whether a database keeps serving, worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,7 +22,7 @@ pub(crate) struct Consequence {
     pub(crate) safety: Safety,
     pub(crate) evidence: String,
     /// Instruction that moves the primary away beforehand.
-    pub(crate) switchover: Option<String>,
+    pub(crate) switchover: Option<Promotion>,
     /// What becomes of each member on the lost nodes, once its pod is deleted.
     pub(crate) members: Vec<(PodId, Fate)>,
 }
@@ -204,13 +205,5 @@ impl Consequence {
         let helps = self.safety == Safety::Disrupted && loss.impact.primary;
         self.switchover =
             standby.filter(|_| helps).map(|standby| subject.health.switchover(standby));
-    }
-}
-
-impl Subject<'_> {
-    /// Whether the instruction that promotes a standby is a kubectl command.
-    pub(super) fn has_switchover_command(&self, standby: PodId) -> bool {
-        self.settings().is_switchover_command
-            && !self.database.replication.unverified.contains(&standby)
     }
 }

@@ -1,6 +1,6 @@
 //! Finds where databases are weak, before anything is broken.
 //!
-//! [`assess`] runs the checks of `placement`, `dependencies`, `volumes`, `restarts`, `backups`, `budgets` and
+//! [`assess`] runs the checks of `outage`, `omens`, `placement`, `dependencies`, `volumes`, `restarts`, `backups`, `budgets` and
 //! `faults` on every database, and `stakes` weighs their findings. `declared` checks the databases
 //! that manifests only name. `fix` finds the change that ends a finding. `maintenance` and `drain` plan work on nodes. `loss`
 //! asks `blast` on behalf of all of them.
@@ -10,6 +10,8 @@ mod acceptance;
 mod coverage;
 mod loss;
 mod separation;
+mod outage;
+mod omens;
 mod placement;
 mod dependencies;
 mod volumes;
@@ -30,6 +32,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use crate::api::history::ReportedRun;
+use crate::base::advice::{Advice, advice, command};
 pub(crate) use crate::guard::policy::accepted_risks::reason::{Reason, Severity, Topic};
 use crate::model::assessment::{DEFAULT_BACKUP_MAX_AGE, Health, SharedArchives};
 use crate::model::inventory::{Database, Group, GroupId, Inventory, PodId, Writer};
@@ -44,6 +47,7 @@ pub(crate) use fix::{Action, Change};
 pub(crate) use loss::Domain;
 use loss::Place;
 pub(crate) use maintenance::{Fate, Safety, lose};
+pub(crate) use outage::Downtime;
 pub(crate) use placement::{Copies, linked_copies};
 use scheduler::Scheduler;
 
@@ -116,6 +120,8 @@ pub(crate) fn assess_each(
             backups::check_archive(&subject, &archives, &mut findings);
             if !is_shut_down(group) {
                 let budgets = budgets.get(&id).map_or(&[][..], Vec::as_slice);
+                outage::check(&subject, limits.now, &mut findings);
+                omens::check(&subject, limits.now, &mut findings);
                 placement::check(&subject, copies, &mut findings);
                 budgets::check(&subject, budgets, &mut findings);
                 fix::complete(&subject, budgets, &scheduler, &mut findings);
@@ -131,11 +137,19 @@ pub(crate) fn assess_each(
             );
             volumes::report_ephemeral(engine, evidence, &mut findings);
         } else if inventory.is_unrecognized(id) || inventory.is_other_store(id) {
-            let source = if inventory.is_from_manifests() { " --world PATH" } else { "" };
-            findings.add(Reason::WorkloadUnrecognized, "it has volumes, and is not recognized as a database").fix(format!(
-                "if it is a database, run `firebreak init profile {}/{}{source}`; only if it is not, annotate it with `firebreak.dev/database: none`",
-                group.namespace, group.name
-            ));
+            let draft = command!("firebreak init profile {}/{}", group.namespace, group.name)
+                .flag("--world", inventory.is_from_manifests().then_some("PATH"));
+            findings
+                .add(
+                    Reason::WorkloadUnrecognized,
+                    "it has volumes, and is not recognized as a database",
+                )
+                .fix(advice![
+                    "if it is a database, run ",
+                    draft,
+                    "; only if it is not, annotate it with ",
+                    Advice::edit("firebreak.dev/database", "none")
+                ]);
         } else {
             continue;
         }

@@ -9,6 +9,7 @@ use super::fix::Need;
 use super::loss::{Domain, Harm, Loss};
 use super::{Reason, Severity, Subject, healthy};
 use crate::api::experiment::sanctioned::TargetRole;
+use crate::base::advice::{Advice, advice, command};
 use crate::model::inventory::{CommitWait, GroupId, Inventory, PodId, SYNCHRONOUS, Writer};
 use crate::operators::{DatabaseOperator, Settings, values_at};
 
@@ -85,27 +86,10 @@ pub(super) fn check(subject: &Subject<'_>, copies: &Copies, findings: &mut Findi
 /// Reports the members that are down, and the assumptions behind every other finding.
 fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
     let Subject { group, database, .. } = subject;
-    let explain =
-        format!("`firebreak databases {}/{}` shows what was read", group.namespace, group.name);
-    let needs_attention = subject.health.needs_attention();
-    if needs_attention && subject.is_degraded() {
-        let mut evidence = subject.health.describe_members();
-        if subject.health.is_serving() == Some(false) {
-            evidence += ", and it takes no writes";
-        }
-        let repair = match group.members.iter().find(|member| subject.health.is_stuck(**member)) {
-            Some(stuck) => format!(
-                "unless pg_stat_replication on the primary lists {}, delete that pod and its claims, so that the operator builds a new standby",
-                subject.inventory.pod(*stuck).name
-            ),
-            None => "repair the members".to_owned(),
-        };
-        findings.add(Reason::MembersDown, evidence).fix(format!("{repair}; {explain}"));
-    } else if let Some(problem) = subject.health.complaint().filter(|_| needs_attention) {
-        findings
-            .add(Reason::ReportsUnhealthy, problem)
-            .fix(format!("repair what its operator reports; {explain}"));
-    }
+    let explain = advice![
+        command!("firebreak databases {}/{}", group.namespace, group.name),
+        " shows what was read"
+    ];
     let is_plain = subject.operator.is_none() && !subject.inventory.is_operated(subject.id);
     if let Some(claim) = subject.inventory.shared_data_claim(subject.id).filter(|_| is_plain) {
         findings
@@ -123,7 +107,7 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
                 Reason::ReplicationUnknown,
                 "nothing shows that its members replicate, so they may be unrelated databases",
             )
-            .fix(format!("verify this in the database; {explain}"));
+            .fix(advice!["verify this in the database; ", explain.clone()]);
     }
     check_replication(subject, &explain, findings);
 }
@@ -132,11 +116,10 @@ fn operator_settings(subject: &Subject<'_>) -> &'static Settings {
     DatabaseOperator::of(&subject.group.api_group).map_or(&Settings::WORKLOAD, |own| &own.settings)
 }
 
-fn check_replication(subject: &Subject<'_>, explain: &str, findings: &mut Findings) {
+fn check_replication(subject: &Subject<'_>, explain: &Advice, findings: &mut Findings) {
     let Subject { group, database, .. } = subject;
     if let Some(assumption) = subject.health.unverified_standbys() {
-        let fix = operator_settings(subject).verify_standbys;
-        let fix = fix.replace("{namespace}", &group.namespace).replace("{name}", &group.name);
+        let fix = (operator_settings(subject).verify_standbys)(&group.namespace, &group.name);
         findings.add(Reason::ReplicationUnknown, assumption).fix(fix);
     }
     // Only a running database labels its primary, and one member has nothing to replicate to.
@@ -146,7 +129,7 @@ fn check_replication(subject: &Subject<'_>, explain: &str, findings: &mut Findin
     {
         findings
             .add(Reason::ReplicationUnknown, doubt)
-            .fix(format!("verify this in the database; {explain}"));
+            .fix(advice!["verify this in the database; ", explain.clone()]);
     }
     if database.replication.is_guess && group.size > 1 {
         findings
@@ -161,7 +144,7 @@ fn check_replication(subject: &Subject<'_>, explain: &str, findings: &mut Findin
     for assumption in database.assumptions().iter().filter(|_| group.size > 1) {
         findings
             .add(Reason::ReplicationUnknown, assumption)
-            .fix(format!("verify this in the database; {explain}"));
+            .fix(advice!["verify this in the database; ", explain.clone()]);
     }
     // No change to the database or to permissions would end this.
     if is_only_assumed {

@@ -2,6 +2,7 @@
 
 use super::finding::Findings;
 use super::{Reason, Severity, Subject};
+use crate::base::advice::{Advice, advice, command};
 use crate::model::assessment::{Assessment, VolumeHazard, is_cache, volume_hazard};
 use crate::model::inventory::{ClaimState, PodId};
 
@@ -11,11 +12,14 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
     for volume in inventory.data(subject.id).iter().flat_map(|data| &data.volumes) {
         let claim = &volume.claim;
         let (evidence, fix) = if volume.is_lost {
-            ("has lost its volume", "restore the volume; only if other members have the data, delete the claim and its pod, so that the member gets a new one".to_owned())
+            ("has lost its volume", "restore the volume; only if other members have the data, delete the claim and its pod, so that the member gets a new one".into())
         } else if volume.state == ClaimState::Empty && volume.member.is_some() {
             (
                 "waits for a volume",
-                format!("find out why from `kubectl describe pvc {claim} --namespace {namespace}`"),
+                advice![
+                    "find out why from ",
+                    command!("kubectl describe pvc {} --namespace {}", claim, namespace)
+                ],
             )
         } else if let (ClaimState::Terminating, Some(member)) = (volume.state, volume.member) {
             ("is being deleted, and goes when its pod stops", fix_for_doomed(subject, member))
@@ -36,34 +40,37 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
         ),
         Some(VolumeHazard::Unmounted(directory)) => findings
             .add(Reason::DataNotPersistent, format!("its data directory {directory} is on none of its claims, so it goes with its pod"))
-            .fix(format!(
-                "first dump its data, because the next step restarts it empty; then mount its claim with `mountPath: {directory}` and a `subPath`, and load the dump"
-            )),
+            .fix(Advice::from("dump its data, because the next step restarts it empty").then(format!("mount its claim with `mountPath: {directory}` and a `subPath`, and load the dump"))),
         Some(VolumeHazard::SecondServer) => findings
             .add(Reason::UpdateStartsSecondServer, "a rolling update starts a second server on its claim, which ReadWriteOnce allows on one node")
-            .fix("set `spec.strategy: {type: Recreate, rollingUpdate: null}` in its Deployment, which restarts nothing"),
+            .fix(advice!["set ", Advice::edit("spec.strategy", "{type: Recreate, rollingUpdate: null}"), " in its Deployment, which restarts nothing"]),
     }
 }
 
-fn fix_for_doomed(subject: &Subject<'_>, member: PodId) -> String {
+fn fix_for_doomed(subject: &Subject<'_>, member: PodId) -> Advice {
     let database = Assessment::lasting(subject.inventory, subject.group);
     let pod = &subject.inventory.pod(member).name;
     match database {
-        Some(database) if database.count_lasting() == 0 => {
-            "do not delete or restart any of its pods, because no healthy member keeps its claim; then dump its data; then create the database under another name, and load the dump".to_owned()
-        }
+        Some(database) if database.count_lasting() == 0 => Advice::from(
+            "do not delete or restart any of its pods, because no healthy member keeps its claim",
+        )
+        .then("dump its data")
+        .then("create the database under another name, and load the dump"),
         Some(database) if database.is_primary(member) => {
-            format!("switch over to a member that keeps its claim; then delete {pod}, so that it gets a new claim")
+            Advice::from("switch over to a member that keeps its claim")
+                .then(format!("delete {pod}, so that it gets a new claim"))
         }
-        Some(_) | None => format!(
-            "do not promote {pod}; if it is the primary, switch over; then delete {pod}, so that it gets a new claim"
-        ),
+        Some(_) | None => {
+            Advice::from(format!("do not promote {pod}; if it is the primary, switch over"))
+                .then(format!("delete {pod}, so that it gets a new claim"))
+        }
     }
 }
 
 pub(super) fn report_ephemeral(engine: &str, evidence: String, findings: &mut Findings) {
     findings.add(Reason::DataNotPersistent, evidence).fix(
-        "first dump any data that matters, because the next step restarts it empty; then give it a PersistentVolumeClaim; if it is a cache, accept this risk",
+        Advice::from("dump any data that matters, because the next step restarts it empty")
+            .then("give it a PersistentVolumeClaim; if it is a cache, accept this risk"),
     );
     if is_cache(engine) {
         findings.lower(Reason::DataNotPersistent, Severity::Low);

@@ -1,5 +1,6 @@
 //! The one way to enable runs, probes, drills and suites in a namespace: a label, for which the controller binds a role.
 
+use crate::base::advice::{Advice, advice, command};
 use crate::model::inventory::{Inventory, Namespace};
 
 const RBAC_GROUP: &str = "rbac.authorization.k8s.io";
@@ -13,8 +14,9 @@ pub(crate) const ROLE: &str = "firebreak-run-access";
 const GRANT: &str = "which lets firebreak delete pods, run Jobs and read Secrets there";
 
 /// Returns the advice for a namespace in which firebreak lacks a permission of [`ROLE`].
-pub(crate) fn advice(namespace: &str) -> String {
-    format!("enable runs with `kubectl label namespace {namespace} {LABEL}={ENABLED}`, {GRANT}")
+pub(crate) fn advice(namespace: &str) -> Advice {
+    let label = command!("kubectl label namespace {} {}={}", namespace, LABEL, ENABLED);
+    advice!["enable runs with ", label, ", ", GRANT]
 }
 
 /// Returns the advice for a ServiceAccount that a run's pods take. The API server lets firebreak use only those that the

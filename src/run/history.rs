@@ -14,6 +14,7 @@ use crate::api::experiment::run::ExperimentRunSpec;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::experiment::status::{ExperimentRunStatus, RunOutcome, RunPhase};
 use crate::api::history::{DenialRecord, HistoryPageSpec, ReportedRun, RunSummary};
+use crate::base::advice::StoredAdvice;
 use crate::base::object::ObjectRef;
 use crate::chaos::{self, Experiment, ReferencedObjects};
 
@@ -37,6 +38,7 @@ pub(crate) const MAX_RUNS_PER_DAY: usize = 1_000;
 const MAX_DENIALS_PER_DAY: usize = 250;
 /// Limits that keep a full page of denials under 1 MB, also if each character is escaped.
 const MAX_MESSAGE_BYTES: usize = 400;
+const MAX_REMEDY_BYTES: usize = 1_500;
 const MAX_NAME_BYTES: usize = 253;
 const MAX_LIST_ITEM_BYTES: usize = 63;
 const MAX_LIST_ITEMS: usize = 6;
@@ -73,6 +75,14 @@ impl DenialRecord {
             }
         };
         shorten(&mut self.message, MAX_MESSAGE_BYTES);
+
+        // Half of a remedy could do harm.
+        let remedy = serde_json::json!(self.remedy).to_string();
+        let escapes = remedy.matches(['<', '>', '&', '\u{2028}', '\u{2029}']).count();
+        if remedy.len() + 5 * escapes > MAX_REMEDY_BYTES {
+            self.remedy = StoredAdvice::default();
+        }
+
         for name in [&mut self.user, &mut self.kind, &mut self.namespace, &mut self.name] {
             shorten(name, MAX_NAME_BYTES);
         }
@@ -119,6 +129,7 @@ impl DenialRecord {
             reasons: list(reasons),
             policies: list(policies.trim_end_matches(']')),
             message: message.to_owned(),
+            remedy: StoredAdvice::default(),
         })
     }
 
@@ -303,6 +314,7 @@ mod tests {
     fn denial(user: &str, name: &str, second: i64) -> DenialRecord {
         let at = Rfc3339Time(Timestamp::from_second(second).unwrap());
         DenialRecord {
+            remedy: crate::base::advice::StoredAdvice::default(),
             first: at,
             last: at,
             count: 1,

@@ -81,6 +81,6 @@ pub(crate) fn check(undo: &Object) -> Check {
             CheckOutcome::Bad
         }
     };
-    let seen = format!("kubectl logs job/{} --namespace {}", reference.name, reference.namespace);
+    let seen = format!("see the log of Job {}/{}", reference.namespace, reference.name);
     Check { name: CHECK.to_owned(), result, seen }
 }

@@ -9,6 +9,7 @@ use super::target;
 use crate::api::experiment::probe::{ProbeSpec, SqlProbeMode, SqlSpec, SqlTlsMode};
 use crate::api::experiment::sanctioned::{SanctionedExperimentSpec, SubjectSpec};
 use crate::api::policy::GROUP;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::guard::policy;
 use crate::model::inventory::Inventory;
@@ -133,17 +134,19 @@ pub(crate) fn wrong_database(
 }
 
 /// Warns of each Secret of an experiment's SQL probes that RBAC does not let firebreak read.
-pub(crate) fn permission_warnings(object: &Object, inventory: &Inventory) -> Vec<String> {
+pub(crate) fn permission_warnings(object: &Object, inventory: &Inventory) -> Vec<Advice> {
     let namespace = &object.reference().namespace;
     let is_forbidden = |name: &String| {
         may_read_secret("get", namespace, name, inventory.referenced_objects()) == Some(false)
     };
     let forbidden = secrets(object, inventory).into_iter().filter(is_forbidden);
-    forbidden
-        .map(|name| format!(
-            "runs will be skipped, because firebreak may not get Secret {namespace}/{name} for a probe; {}", crate::run::enabling::advice(namespace)
+    let warning = |name| {
+        Advice::from(format!(
+            "runs will be skipped, because firebreak may not get Secret {namespace}/{name} for a probe"
         ))
-        .collect()
+        .and(crate::run::enabling::advice(namespace))
+    };
+    forbidden.map(warning).collect()
 }
 
 /// Warns of each SQL probe whose Service is missing, or whose server's certificate it cannot verify.

@@ -105,6 +105,8 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
+            "src/base/advice/tests.rs",
+            "src/model/assessment/omens.rs",
             "src/model/redact/text.rs",
             "src/server/probes/",
             "src/server/webhook/",

@@ -34,7 +34,7 @@ pub(crate) fn render_verdict(request: &Request, world: &Inventory, policies: &[O
         Some(reason) => format!("passed: {reason}\n"),
         None => without_exception_advice(&verdict.explain()),
     };
-    for warning in &verdict.warnings {
+    for warning in verdict.warning_lines() {
         writeln!(text, "warning: {warning}").unwrap();
     }
     text

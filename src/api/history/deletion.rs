@@ -4,6 +4,7 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use crate::api::common::values::Rfc3339Time;
+use crate::base::advice::{Destination, advice, command};
 
 /// What one request did to one database. It holds names of Secrets, and no secret.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize, JsonSchema)]
@@ -73,14 +74,22 @@ pub(crate) struct RecordedBackup {
 
 impl DeletionRecord {
     /// Describes it in a few lines.
-    pub(crate) fn summary(&self) -> Vec<String> {
+    pub(crate) fn summary(&self, destination: &Destination) -> Vec<String> {
         let Self { user, request, effect, namespace, name, .. } = self;
         let mut lines = vec![if user.is_empty() {
             format!("It was deleted, which {effect}.")
         } else {
             format!("{user} was allowed to {request}, which {effect}.")
         }];
-        lines.extend(self.data_kept.then(|| format!("Its volumes have newer data than any backup: `firebreak undelete {namespace}/{name}` says what they give back.")));
+        if self.data_kept {
+            let undelete = advice![
+                "Its volumes have newer data than any backup: ",
+                command!("firebreak undelete {}/{}", namespace, name),
+                " says what they give back."
+            ];
+            lines.push(undelete.sentence(destination));
+        }
+
         let list = |label: &str, names: &[String]| {
             (!names.is_empty()).then(|| format!("{label}: {}", names.join(", ")))
         };

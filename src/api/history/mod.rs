@@ -13,6 +13,7 @@ use serde::{Deserialize, Serialize};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::api::experiment::status::RunOutcome;
+use crate::base::advice::StoredAdvice;
 use crate::base::object::Object;
 use database_record::DatabaseRecord;
 use deletion::DeletionRecord;
@@ -88,6 +89,9 @@ pub(crate) struct DenialRecord {
     /// Start of the message for the last request.
     #[serde(default)]
     pub(crate) message: String,
+    /// What the denial of the last request advised, unless that was too long to keep.
+    #[serde(default, skip_serializing_if = "StoredAdvice::is_empty")]
+    pub(crate) remedy: StoredAdvice,
 }
 
 /// The main facts of a run, which outlive it.

@@ -144,7 +144,7 @@ pub(crate) struct Override {
     pub(crate) effect: String,
     pub(crate) author: Option<String>,
     pub(crate) approver: Option<String>,
-    /// How to get the approval of a second person, while a policy requires one.
+    /// Why it waits for the approval of a second person, while it does.
     pub(crate) pending: Option<String>,
     pub(crate) reason: String,
     pub(crate) until: jiff::Timestamp,

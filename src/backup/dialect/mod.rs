@@ -13,7 +13,7 @@ pub(crate) use context::Companions;
 pub(crate) use context::{DialectContext, Proposal};
 pub(crate) use names::is_companion_name;
 pub(crate) use prerequisites::{
-    Prerequisites, VERIFY_STORAGE, needs_verified_storage, storage_step,
+    Prerequisites, VERIFY_STORAGE, enabling_step, needs_verified_storage, storage_step,
 };
 
 use super::cadence::CronSyntax;

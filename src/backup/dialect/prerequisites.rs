@@ -7,6 +7,7 @@ use super::Dialect;
 use crate::api::backup_defaults::MissingSecret;
 use crate::backup::context::{ClusterLookup, STORAGE_REACHABLE, SecretState};
 use crate::backup::defaults::CompiledDefaults;
+use crate::base::advice::{Advice, Destination, command};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
 
@@ -111,15 +112,28 @@ impl<'a> Prerequisites<'a> {
     }
 }
 
+/// Returns the step that turns the test of the storage on, unless it is on.
+pub(crate) fn enabling_step(object: &Object) -> Option<Advice> {
+    if object.annotation(VERIFY_STORAGE) == Some("true") {
+        return None;
+    }
+
+    let annotate = command!(
+        "kubectl annotate backupdefaults {} {}=true --overwrite --field-manager {}",
+        object.reference().name,
+        VERIFY_STORAGE,
+        FIELD_MANAGER
+    );
+    Some(Advice::run("to test the storage, run", annotate))
+}
+
 /// Returns what a BackupDefaults needs for the test of its storage to pass. A draft that enables the
 /// test needs nothing.
 pub(crate) fn storage_step(object: &Object) -> Option<String> {
-    if object.annotation(VERIFY_STORAGE) != Some("true") {
-        let name = &object.reference().name;
-        return Some(format!(
-            "to test the storage, run: kubectl annotate backupdefaults {name} {VERIFY_STORAGE}=true --overwrite --field-manager {FIELD_MANAGER}"
-        ));
+    if let Some(step) = enabling_step(object) {
+        return Some(step.sentence(Destination::CURRENT));
     }
+
     let conditions = object.at(&["status", "conditions"]).and_then(Value::as_array);
     let failure = conditions
         .into_iter()

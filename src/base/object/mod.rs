@@ -43,6 +43,12 @@ impl ObjectRef {
     pub fn api_version(&self) -> String {
         api_version(&self.group, &self.version)
     }
+
+    /// Returns the argument that names it to kubectl, as `KIND.GROUP/NAME`.
+    pub(crate) fn kubectl_name(&self) -> String {
+        let resource = format!("{}.{}", self.kind.to_lowercase(), self.group);
+        format!("{}/{}", resource.trim_end_matches('.'), self.name)
+    }
 }
 
 /// `group/version`, or the version alone for the core group.

@@ -8,6 +8,7 @@ use kube::{Client, ResourceExt as _};
 use serde_json::json;
 
 use crate::api::policy::EXEMPTION;
+use crate::base::advice::{AdvisedError, advice, command};
 use crate::base::identity::{APPROVER, AUTHOR};
 use crate::cli::commands::report::get_run;
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -96,9 +97,11 @@ impl ApproveArgs {
         };
         let spec = &experiment.value()["spec"];
         if spec["approval"] != "Once" {
-            bail!(
-                "{reference} does not have `approval: Once`; name one of its runs, as `firebreak status` lists them"
-            );
+            bail!(AdvisedError(advice![
+                format!("{reference} does not have `approval: Once`; name one of its runs, as "),
+                command!("firebreak status"),
+                " lists them"
+            ]));
         }
         let shown = format!(
             "author: {}\n{spec:#}",

@@ -68,7 +68,7 @@ impl AuditArgs {
                 account: &context.run_account(),
                 now,
             };
-            audit.ruling(object, &user).0
+            audit.judge(object, &user)
         };
         let mut objects = RepositoryObjects::default();
         let mut judged = Vec::new();
@@ -97,6 +97,7 @@ impl AuditArgs {
         let output = CheckOutput {
             command: "firebreak audit",
             exempt: args.exempt_command(&self.paths, Vec::new()),
+            destination: args.inputs.meant.live.destination(),
             ..CheckOutput::of(judged, objects)
         };
         args.write(output, out)

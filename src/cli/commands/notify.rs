@@ -14,6 +14,7 @@ use serde_json::json;
 
 use crate::api::notification::NotificationRoute;
 use crate::api::notification::TEST_ANNOTATION;
+use crate::base::advice::{AdvisedError, advice, command};
 use crate::base::calendar::{format_duration, parse_own_duration};
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::lookup::{explain_not_installed, with_timeout};
@@ -86,6 +87,9 @@ impl TestArgs {
             }
         }
         let timeout = format_duration(self.timeout);
-        bail!("the server did not try the route within {timeout}; check it with `firebreak doctor`")
+        bail!(AdvisedError(advice![
+            format!("the server did not try the route within {timeout}; check it with "),
+            command!("firebreak doctor")
+        ]))
     }
 }

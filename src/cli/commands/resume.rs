@@ -17,6 +17,7 @@ use super::stop::object::ChaosName;
 use crate::api::experiment::status::RunOutcome;
 use crate::api::experiment::{ExperimentRun, SanctionedExperiment};
 use crate::api::stop::EmergencyStop;
+use crate::base::advice::{Destination, advice, command};
 use crate::base::object::Object;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -85,7 +86,9 @@ impl ResumeArgs {
             if let Some(name) = &self.experiment {
                 let name = ChaosName::parse(name, self.namespace.as_deref(), &client)?;
                 if name.kind.is_some() {
-                    return Box::pin(restart_object(&DynamicClient::new(client), &name, out)).await;
+                    let (client, destination) =
+                        (DynamicClient::new(client), self.live.destination());
+                    return Box::pin(restart_object(&client, &name, &destination, out)).await;
                 }
                 return restart_schedule(&client, &name.name, out).await;
             }
@@ -133,7 +136,12 @@ impl ResumeArgs {
         for name in others.iter().map(|it| it.name_any()) {
             writeln!(
                 out,
-                "EmergencyStop {name} is still in force; release it with `firebreak resume --stop {name}`"
+                "{}",
+                advice![
+                    format!("EmergencyStop {name} is still in force; release it with "),
+                    command!("firebreak resume --stop {}", name)
+                ]
+                .text(&self.live.destination())
             )?;
         }
         Ok(if selected.is_empty() { Release::NotFound } else { Release::Done })
@@ -182,7 +190,8 @@ impl ResumeArgs {
         sleep(RELEASE_DELAY).await;
         let mut remaining = listing.errors.len();
         for (object, patch) in &paused {
-            remaining += usize::from(!restart(client, object, patch, out).await?);
+            remaining +=
+                usize::from(!restart(client, object, patch, &self.live.destination(), out).await?);
         }
         Ok(Outcome::from_counts(remaining, 0))
     }
@@ -191,6 +200,7 @@ impl ResumeArgs {
 async fn restart_object(
     client: &DynamicClient,
     name: &ChaosName,
+    destination: &Destination,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
     let listing = chaos::list(client).await;
@@ -211,7 +221,7 @@ async fn restart_object(
     let Some(patch) = restart_patch(root, &existing) else {
         bail!("{} is not paused, or cannot be restarted", root.reference());
     };
-    let is_resumed = restart(client, root.object, &patch, out).await?;
+    let is_resumed = restart(client, root.object, &patch, destination, out).await?;
     Ok(Outcome::from_counts(usize::from(!is_resumed), 0))
 }
 
@@ -220,18 +230,19 @@ async fn restart(
     client: &DynamicClient,
     object: &Object,
     patch: &Value,
+    destination: &Destination,
     out: &mut dyn Write,
 ) -> anyhow::Result<bool> {
     let result = match unpause(client, object, patch).await {
         Err(error) if by_server::may_succeed(&error) => {
             Box::pin(by_server::resume(client, object.reference()))
                 .await
-                .unwrap_or(Err(error.to_string()))
+                .unwrap_or(Err(error.to_string().into()))
         }
-        result => result.map_err(|error| error.to_string()),
+        result => result.map_err(|error| error.to_string().into()),
     };
     let state = match &result {
-        Err(error) => format!("stays paused: {error}"),
+        Err(error) => advice!["stays paused: ", error].text(destination),
         Ok(()) if object.reference().kind == "ChaosEngine" => {
             "resumed: Litmus runs it again in full".to_owned()
         }

@@ -11,6 +11,7 @@ use serde_json::json;
 
 use crate::admit::ping;
 use crate::api::policy::{GROUP, VERSION};
+use crate::base::advice::{Destination, advice, command};
 use crate::base::object::escape_to_one_line;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -69,7 +70,9 @@ impl VersionArgs {
                 out,
                 &json!({"version": report::VERSION, "client": {"version": CLIENT_VERSION}, "server": found}),
             )?,
-            (Format::Text, Some(server)) => write!(out, "{}", sanitize_text(&server.text()))?,
+            (Format::Text, Some(server)) => {
+                write!(out, "{}", sanitize_text(&server.text(&self.live.destination())))?
+            }
             (Format::Text, None) => {}
         }
         if server?
@@ -114,13 +117,16 @@ impl VersionArgs {
 }
 
 impl Server {
-    fn text(&self) -> String {
+    fn text(&self, destination: &Destination) -> String {
+        let silent = advice![
+            "unknown, because the webhook does not respond; run ",
+            command!("firebreak doctor")
+        ];
+        let silent = silent.sentence(destination);
         let version = self.version.as_deref().unwrap_or(match self.webhook {
             None => "not installed",
             Some(WebhookState::Responding) => "older than 0.3.0",
-            Some(WebhookState::NotResponding) => {
-                "unknown, because the webhook does not respond; run `firebreak doctor`"
-            }
+            Some(WebhookState::NotResponding) => &silent,
             Some(WebhookState::NotVerified) => {
                 "unknown, because you may not dry-run an EmergencyStop or a BlastRadiusPolicy"
             }

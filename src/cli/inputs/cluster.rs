@@ -11,6 +11,7 @@ use super::policy_files::{PolicyFiles, valid_profiles};
 use super::repository::clusters::ClusterIdentity;
 use super::{files, team};
 use crate::api::policy::GROUP;
+use crate::base::advice::{Destination, advice, command};
 use crate::base::object::Object;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::stored_runs::StoredRun;
@@ -39,6 +40,11 @@ pub(crate) struct ClusterArgs {
 }
 
 impl ClusterArgs {
+    /// Returns where the commands must go that are printed about these files or this cluster.
+    pub(crate) fn destination(&self) -> Destination {
+        Destination { worlds: self.world.clone(), ..self.live.destination() }
+    }
+
     /// Whether a live cluster is selected.
     ///
     /// # Errors
@@ -147,10 +153,17 @@ impl ClusterArgs {
             );
         }
         for declared in inventory.declared().iter().filter(|declared| !declared.has_members) {
-            print_diagnostic(&format!(
-                "warning: {} declares a database whose workloads are not in the files; `firebreak risks` assesses it",
-                declared.group
-            ));
+            print_diagnostic(
+                &advice![
+                    format!(
+                        "warning: {} declares a database whose workloads are not in the files; ",
+                        declared.group
+                    ),
+                    command!("firebreak risks"),
+                    " assesses it"
+                ]
+                .text(&self.destination()),
+            );
         }
         Ok(inventory)
     }

@@ -19,6 +19,7 @@ use super::lookup::NoResponse;
 use super::policies::{ReadOptions, WorldPolicies};
 use super::{list_errors, team};
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::Destination;
 use crate::base::object::Object;
 use crate::chaos;
 use crate::cli::terminal::sanitize::print_diagnostic;
@@ -87,6 +88,17 @@ impl LiveClusterArgs {
             );
         }
         Ok(selected)
+    }
+
+    /// Returns where the commands must go that are printed about this cluster.
+    pub(crate) fn destination(&self) -> Destination {
+        Destination {
+            kubeconfig: self.kubeconfig.as_ref().map(|path| path.to_string_lossy().into_owned()),
+            context: self.context.clone().filter(|name| !name.is_empty()),
+            user: self.read_as.clone(),
+            groups: self.read_as_group.clone(),
+            worlds: Vec::new(),
+        }
     }
 
     /// Whether neither a context nor a kubeconfig was given.

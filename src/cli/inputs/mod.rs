@@ -7,7 +7,6 @@ pub mod cluster;
 pub mod databases;
 pub(crate) mod files;
 pub(crate) mod live;
-pub(crate) mod kubectl;
 pub mod manifest;
 pub(crate) mod policies;
 pub(crate) mod policy_candidates;

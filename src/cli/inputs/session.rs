@@ -6,8 +6,8 @@ use std::io::{IsTerminal as _, Write};
 
 use anyhow::ensure;
 
-use super::kubectl::ClusterFlags;
 use super::live::LiveClusterArgs;
+use crate::base::advice::{Advice, Command, Destination};
 use crate::base::selector_text::is_dns_label;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::sanitize_text;
@@ -51,11 +51,20 @@ impl std::error::Error for Stop {}
 
 pub(crate) struct Session<'s> {
     pub(crate) client: DynamicClient,
-    pub(crate) flags: ClusterFlags,
+    pub(crate) destination: Destination,
     out: RefCell<&'s mut dyn Write>,
 }
 
 impl Session<'_> {
+    /// Returns a command for this cluster, on an indented line.
+    pub(crate) fn line(&self, command: &Command) -> String {
+        format!("  {}", command.line(&self.destination))
+    }
+
+    pub(crate) fn text(&self, advice: &Advice) -> String {
+        advice.text(&self.destination)
+    }
+
     /// Runs a command, and prints why it has stopped, if it has.
     pub(crate) fn run(
         live: &LiveClusterArgs,
@@ -65,7 +74,7 @@ impl Session<'_> {
         live.try_with_client(async |client| {
             let session = Session {
                 client: DynamicClient::new(client),
-                flags: ClusterFlags::with_user(live),
+                destination: live.destination(),
                 out: RefCell::new(&mut *out),
             };
             match command(&session).await {

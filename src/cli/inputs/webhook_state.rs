@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 use crate::admit::ping;
 use crate::admit::ping::DRY_RUN_NAME;
 use crate::api::policy::{GROUP, POLICY, VERSION};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::DynamicClient;
 
@@ -116,14 +117,14 @@ impl WebhookState {
     }
 
     /// Returns the warning for every state but `Responding`.
-    pub(crate) fn warning(self) -> Option<&'static str> {
+    pub(crate) fn warning(self) -> Option<Advice> {
         match self {
             Self::Responding => None,
             Self::NotResponding => Some(
-                "nothing is enforced, because firebreak's webhook does not respond: a GitOps sync can restart the chaos; run `firebreak doctor`",
+                advice!["nothing is enforced, because firebreak's webhook does not respond: a GitOps sync can restart the chaos; run ", command!("firebreak doctor")],
             ),
             Self::NotVerified => Some(
-                "it is not verified that firebreak's webhook responds; if not, nothing is enforced and a GitOps sync can restart the chaos",
+                "it is not verified that firebreak's webhook responds; if not, nothing is enforced and a GitOps sync can restart the chaos".into(),
             ),
         }
     }

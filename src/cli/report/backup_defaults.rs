@@ -8,6 +8,7 @@ use similar::TextDiff;
 
 use super::ReportedObject;
 use crate::backup::{self, BackupSkipReason, Companions, Injection, additions};
+use crate::base::advice::{Advice, Destination, advice, command};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::cli::inputs::databases::DatabaseQuery;
@@ -34,7 +35,7 @@ pub struct BackupPreview {
     /// Reason that it still has no backups after the defaults are applied.
     missing_after: Option<String>,
     /// Additional notes for the user.
-    notes: Vec<String>,
+    notes: Vec<Advice>,
     assumed: Vec<String>,
 }
 
@@ -83,7 +84,7 @@ pub fn preview(input: &DatabaseQuery<'_>) -> Option<BackupPreview> {
         if !was_skipped_for(&injection, skipped.why) && injection.left.is_none()
             || was_skipped_for(&injection, BackupSkipReason::Companions)
         {
-            notes.push(skipped.message);
+            notes.push(skipped.message.into());
         }
         Companions::default()
     });
@@ -136,7 +137,8 @@ impl BackupPreview {
                     let ObjectRef { namespace, name, .. } = self.before.reference();
                     self.missing_after = Some(reason);
                     self.injection.left = None;
-                    self.notes = vec![format!("see `firebreak risks {namespace}/{name}`")];
+                    self.notes =
+                        vec![advice!["see ", command!("firebreak risks {}/{}", namespace, name)]];
                 }
             }
         }
@@ -159,13 +161,14 @@ impl BackupPreview {
     }
 
     /// Explains why no backups are added.
-    fn skip_reason(&self) -> String {
+    fn skip_reason(&self, destination: &Destination) -> String {
         let skipped = self.injection.left.as_ref();
         let message = skipped.filter(|it| it.why != BackupSkipReason::Companions);
         let message = message.map(|it| it.message.clone());
         let no_effect = || "the added settings would not take any backups".to_owned();
         let message = message.or_else(|| self.has_additions().then(no_effect));
-        message.into_iter().chain(self.notes.clone()).collect::<Vec<_>>().join("; ")
+        let notes = self.notes.iter().map(|note| note.sentence(destination));
+        message.into_iter().chain(notes).collect::<Vec<_>>().join("; ")
     }
 
     /// Returns a short summary: the JSON pointers and kinds that are added, or the reason that
@@ -186,7 +189,7 @@ impl BackupPreview {
 
     /// Returns the report entry for the database if it has no backups as submitted.
     #[must_use]
-    pub(crate) fn unprotected(&self) -> Option<UnprotectedDatabase> {
+    pub(crate) fn unprotected(&self, destination: &Destination) -> Option<UnprotectedDatabase> {
         let reason = self.missing_before.clone()?;
         let gets_backups = self.missing_after.is_none();
         Some(UnprotectedDatabase {
@@ -194,7 +197,7 @@ impl BackupPreview {
             object: ReportedObject::from(self.before.reference()),
             reason,
             defaults: gets_backups.then(|| self.defaults_name()).flatten(),
-            left: if gets_backups { String::new() } else { self.skip_reason() },
+            left: if gets_backups { String::new() } else { self.skip_reason(destination) },
         })
     }
 
@@ -207,7 +210,11 @@ impl BackupPreview {
     ///
     /// # Errors
     /// Fails if the output cannot be written.
-    pub(crate) fn write_diff(&self, out: &mut dyn Write) -> anyhow::Result<()> {
+    pub(crate) fn write_diff(
+        &self,
+        out: &mut dyn Write,
+        destination: &Destination,
+    ) -> anyhow::Result<()> {
         let title = self.title();
         match (self.defaults_name().filter(|_| self.has_additions()), &self.missing_after) {
             (Some(name), None) => {
@@ -216,7 +223,7 @@ impl BackupPreview {
             (Some(name), Some(reason)) => {
                 writeln!(out, "{title} still has no backups with BackupDefaults {name}: {reason}")?;
             }
-            (None, _) => writeln!(out, "{title} is unchanged: {}", self.skip_reason())?,
+            (None, _) => writeln!(out, "{title} is unchanged: {}", self.skip_reason(destination))?,
         }
         self.write_warnings(out)?;
         if !self.injection.patch.is_empty() {
@@ -279,10 +286,14 @@ fn write_unified_diff(
 ///
 /// # Errors
 /// Fails if the output cannot be written.
-pub(crate) fn write_notices(out: &mut dyn Write, previews: &[BackupPreview]) -> anyhow::Result<()> {
+pub(crate) fn write_notices(
+    out: &mut dyn Write,
+    previews: &[BackupPreview],
+    destination: &Destination,
+) -> anyhow::Result<()> {
     let mut any = false;
     for preview in previews {
-        let Some(unprotected) = preview.unprotected() else {
+        let Some(unprotected) = preview.unprotected(destination) else {
             continue;
         };
         let text = format!("{} has {}", preview.title(), unprotected.message());

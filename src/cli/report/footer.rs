@@ -1,8 +1,7 @@
-//! Footer of text output: skipped inputs, objects that were not judged, and totals.
+//! Footer of text output: skipped inputs and totals.
 
 use std::io::{self, Write};
 
-use super::NotJudged;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::terminal::style::Paint;
 
@@ -50,29 +49,6 @@ pub(crate) fn write_skipped(
         writeln!(out, "{}", Paint::failure(&failure.to_string()))?;
     }
     Ok(())
-}
-
-/// Lists the kinds that were not judged, one line per reason.
-///
-/// # Errors
-/// Fails if the output cannot be written.
-pub(crate) fn write_not_judged(
-    out: &mut dyn Write,
-    label: &str,
-    by_reason: &NotJudged,
-) -> io::Result<()> {
-    for (reason, kinds) in by_reason {
-        let kinds = kinds.iter().map(|(kind, count)| format!("{kind} {count}"));
-        let kinds: Vec<String> = kinds.collect();
-        writeln!(out, "{label}, {reason}: {}", kinds.join(", "))?;
-    }
-    Ok(())
-}
-
-/// Returns the number of objects that were not judged.
-#[must_use]
-pub(crate) fn total(by_reason: &NotJudged) -> usize {
-    by_reason.values().flat_map(|kinds| kinds.values()).sum()
 }
 
 /// Formats the totals on one line: the number of objects read, every count in `always`, and the

@@ -6,21 +6,26 @@
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 pub(crate) mod footer;
+mod passes;
+pub(crate) mod outage;
 pub mod backup_defaults;
 pub(crate) mod formats;
 pub(crate) mod templates;
 pub(crate) mod fleet;
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 use std::io::Write;
 
 use serde::Serialize;
 use serde_json::Value;
 
+pub(crate) use passes::Passes;
+
+use crate::base::advice::{Destination, Piece};
 use crate::base::object::ObjectRef;
 use crate::cli::report::backup_defaults::UnprotectedDatabase;
 use crate::cli::terminal::sanitize::escape_ci_commands_in_json;
-use crate::guard::judge::{Decision, Verdict};
+use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
@@ -69,6 +74,13 @@ pub(crate) struct CheckResult {
     pub(crate) suggestion: Vec<Change>,
     /// Whether pods were inferred from manifests.
     pub(crate) assumed: bool,
+    /// The guards that gave the verdict.
+    pub(crate) guards: BTreeSet<Guard>,
+    /// The policies that protect the target, whether or not the object violates them.
+    pub(crate) policies: BTreeSet<String>,
+    /// What the verdict leaves open.
+    #[serde(rename = "notChecked")]
+    pub(crate) not_checked: Vec<String>,
 }
 
 /// Identity of an object in a report.
@@ -114,6 +126,8 @@ pub(crate) struct ReportedViolation {
     pub(crate) message: String,
     /// Description of what would be accepted.
     pub(crate) remedy: String,
+    /// The steps of the remedy, each as prose, commands and edits.
+    pub(crate) advice: Vec<Vec<Piece>>,
     /// `Deny`, `Warn` or `Audit`.
     pub(crate) enforcement: &'static str,
     /// The Exemption that waives the violation, if any.
@@ -128,9 +142,6 @@ pub(crate) struct Change {
     /// Suggested value.
     pub(crate) value: Value,
 }
-
-/// Counts of objects that were not judged, by reason and then by kind.
-pub(crate) type NotJudged = BTreeMap<&'static str, BTreeMap<String, usize>>;
 
 /// Totals over all inputs.
 #[derive(Debug, Default, Serialize)]
@@ -154,8 +165,9 @@ pub(crate) struct Summary {
     pub(crate) failed: usize,
     /// Documents found in directories that are not Kubernetes objects.
     pub(crate) skipped: usize,
-    /// Objects that were not judged, by reason and kind.
-    pub(crate) not_judged: NotJudged,
+    /// Objects about which no policy was asked.
+    #[serde(flatten)]
+    pub(crate) passes: Passes,
 }
 
 impl From<&ObjectRef> for ReportedObject {
@@ -169,8 +181,8 @@ impl From<&ObjectRef> for ReportedObject {
     }
 }
 
-impl From<&Violation> for ReportedViolation {
-    fn from(violation: &Violation) -> Self {
+impl ReportedViolation {
+    pub(crate) fn new(violation: &Violation, destination: &Destination) -> Self {
         Self {
             reason: violation.reason_name().to_owned(),
             policy: violation.policy.clone(),
@@ -179,7 +191,8 @@ impl From<&Violation> for ReportedViolation {
             permitted: violation.permitted.clone(),
             field: violation.field.clone(),
             message: violation.message.clone(),
-            remedy: violation.remedy.clone(),
+            remedy: violation.remedy.text(destination),
+            advice: violation.remedy.pieces(destination),
             enforcement: enforcement(violation.enforcement),
             exempted_by: violation.exempted_by.clone(),
         }
@@ -198,8 +211,8 @@ impl Summary {
     /// Adds a verdict to the totals.
     pub(crate) fn count(&mut self, verdict: &Verdict) {
         self.read += 1;
-        if let Some(reason) = verdict.passed {
-            return count_not_judged(&mut self.not_judged, reason, &verdict.subject.kind);
+        if let Some(pass) = verdict.passed {
+            return self.passes.count(pass, &verdict.subject.kind);
         }
         match verdict.decision {
             Decision::Allow => self.allowed += 1,
@@ -212,18 +225,13 @@ impl Summary {
     }
 }
 
-/// Counts an object that was not judged.
-pub(crate) fn count_not_judged(not_judged: &mut NotJudged, reason: &'static str, kind: &str) {
-    let kinds = not_judged.entry(reason).or_default();
-    *kinds.entry(kind.to_owned()).or_default() += 1;
-}
-
 /// Builds the report entry for one object.
 #[must_use]
 pub(crate) fn build_check_result(
     source: SourceLocation,
     verdict: &Verdict,
     assumed: bool,
+    destination: &Destination,
 ) -> CheckResult {
     let changes = verdict.suggestion.iter().flat_map(|suggestion| &suggestion.changes);
     CheckResult {
@@ -231,12 +239,19 @@ pub(crate) fn build_check_result(
         object: ReportedObject::from(&verdict.subject),
         decision: verdict.decision.name(),
         worst: verdict.headline.iter().map(ToString::to_string).collect(),
-        violations: verdict.violations.iter().map(ReportedViolation::from).collect(),
-        warnings: verdict.warnings.clone(),
+        violations: verdict
+            .violations
+            .iter()
+            .map(|violation| ReportedViolation::new(violation, destination))
+            .collect(),
+        warnings: verdict.warnings.iter().map(|warning| warning.sentence(destination)).collect(),
         suggestion: changes
             .map(|change| Change { field: change.field.clone(), value: change.value.clone() })
             .collect(),
         assumed,
+        guards: verdict.guards.clone(),
+        policies: verdict.policies.clone(),
+        not_checked: verdict.gap.iter().map(ToString::to_string).collect(),
     }
 }
 

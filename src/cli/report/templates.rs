@@ -6,9 +6,11 @@ use std::time::Duration;
 
 use include_dir::{Dir, include_dir};
 use jiff::Timestamp;
+use minijinja::value::Rest;
 use minijinja::{AutoEscape, Environment, Error, HtmlEscape, Output, State, Value};
 
 use super::formats::{junit, markdown};
+use crate::base::advice::{Command, Destination};
 use crate::base::calendar::{format_age, format_measured};
 use crate::base::object::escape_invisible;
 use crate::risk::Severity;
@@ -27,6 +29,7 @@ static ENVIRONMENT: LazyLock<Environment<'static>> = LazyLock::new(|| {
         _ => AutoEscape::Html,
     });
     environment.set_formatter(escape);
+    environment.add_function("command", command_line);
     environment.add_filter("time", time);
     environment.add_filter("relative", relative);
     environment.add_filter("duration", duration);
@@ -57,6 +60,15 @@ fn escape(out: &mut Output<'_>, state: &State<'_, '_>, value: &Value) -> Result<
             out.write_str(&HtmlEscape(&escape_invisible(&text)).to_string().replace("##", "#&#35;"))
         }
     }?)
+}
+
+/// Returns a command for the cluster of the page. Each of `values` is one more argument.
+fn command_line(state: &State<'_, '_>, words: &str, values: Rest<String>) -> String {
+    let destination = state.lookup("destination").and_then(|value| {
+        serde_json::from_value::<Destination>(serde_json::to_value(value).ok()?).ok()
+    });
+    let command = Command::default().args(words.split(' ')).args(values.iter());
+    command.line(&destination.unwrap_or_default())
 }
 
 /// Returns the CSS class of the badge for a severity.

@@ -5,8 +5,8 @@ pub(crate) mod sanitize;
 pub(crate) mod columns;
 pub mod yaml_text;
 pub(crate) mod output;
-pub(crate) mod other_context;
 
+use crate::base::advice::{AdvisedError, Destination};
 use clap::ValueEnum;
 
 /// Output format.
@@ -42,6 +42,15 @@ impl Outcome {
             (0, 0) => Self::Fine,
         }
     }
+}
+
+/// Returns an error and its causes, with the commands that they advise written for a cluster.
+pub(crate) fn error_text(error: &anyhow::Error, destination: &Destination) -> String {
+    let causes = error.chain().map(|cause| match cause.downcast_ref::<AdvisedError>() {
+        Some(AdvisedError(advice)) => advice.text(destination),
+        None => cause.to_string(),
+    });
+    causes.collect::<Vec<_>>().join(": ")
 }
 
 /// Whether the reader closed our output. This needs no error message, but it is not a success

@@ -64,7 +64,6 @@ pub(crate) fn print_diagnostic(text: &str) {
     if DIAGNOSTIC_SINK.with_borrow(|sink| sink.as_ref().inspect(|sink| sink(text)).is_some()) {
         return;
     }
-    super::other_context::observe(text);
     // If stderr cannot be written, the verdicts and the exit code still report the result.
     let message = sanitize_text(&format!("firebreak: {text}"));
     let _ = writeln!(anstream::stderr(), "{message}");

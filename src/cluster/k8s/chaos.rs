@@ -276,11 +276,10 @@ pub(crate) fn with_earlier(
             Some((found, _)) if found.is_active => continue,
             Some(_) => stopped("ended"),
             None if entry.kind == "Pod" && is_complete => stopped("its fault has ended"),
-            None if is_unfinished_pod(&entry) => StoppedObject {
-                message: "it could not be read again, so its fault may go on".to_owned(),
-                command: None,
-                ..entry
-            },
+            None if is_unfinished_pod(&entry) => {
+                let message = "it could not be read again, so its fault may go on".to_owned();
+                StoppedObject::new(&entry.reference(), entry.state, message, None)
+            }
             None if is_complete => stopped("deleted, so it cannot be resumed"),
             None => entry,
         });

@@ -70,7 +70,7 @@ pub(crate) fn log_verdict(uid: &str, request: &Request, verdict: &Verdict, took:
                 decision = verdict.decision.name(),
                 reasons = reasons(verdict),
                 would_deny = verdict.would_be_denied().then_some(true),
-                passed = verdict.passed,
+                passed = verdict.passed.map(|pass| pass.reason),
                 microseconds = u64::try_from(took.as_micros()).unwrap_or(u64::MAX),
                 dry_run = request.dry_run,
                 "returned verdict for admission request"

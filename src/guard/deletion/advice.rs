@@ -5,18 +5,19 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::confirmation::{APPROVE, CONFIRM, annotated_object, names};
+use super::removal::orphans;
 use super::{CRD, DataLoss, subject};
+use crate::base::advice::{Advice, Command, Shell, advice, command};
 use crate::base::gitops::{self, Deployer, FIELD_MANAGER};
 use crate::base::object::ObjectRef;
 use crate::base::object::{Object, api_version};
 use crate::base::request::{Operation, Request};
-use crate::base::shell::shell_quote;
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{BackupSource, BackupStore, Inventory};
 use crate::operators::{DatabaseOperator, values_at};
 
 /// Returns a command that takes a backup of a database now, if there is one whose result would count.
-pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Option<String> {
+pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Option<Command> {
     let database = loss.group.database.as_ref()?;
     let namespace = &loss.group.namespace;
     let assessment = Assessment::lasting(inventory, loss.group)?;
@@ -26,9 +27,9 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
     if let Some((own_namespace, name)) = &database.backed_up_by
         && would_count(BackupSource::CronJob, BackupStore::Unknown)
     {
-        return Some(format!(
-            "kubectl create job --namespace {own_namespace} --from=cronjob/{name} backup-$(date +%s)"
-        ));
+        let create =
+            command!("kubectl create job --namespace {} --from=cronjob/{}", own_namespace, name);
+        return Some(create.arg("backup-").shell(Shell::Time));
     }
     let definition = inventory.definition(loss.id)?;
     let resource = definition.resource.as_deref()?;
@@ -40,13 +41,14 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
         let manual = operator.manual_backup.as_ref()?;
         let settings = *values_at(resource.value(), manual.settings).first()?;
         return (settings.is_object() && helps(settings)).then(|| {
-            format!(
-                "kubectl annotate --overwrite --namespace {namespace} {}.{}/{} {}=$(date +%s)",
-                operator.plural(),
-                operator.group,
-                loss.group.name,
+            let object = format!("{}.{}/{}", operator.plural(), operator.group, loss.group.name);
+            command!(
+                "kubectl annotate --overwrite --namespace {} {} {}=",
+                namespace,
+                object,
                 manual.annotation
             )
+            .shell(Shell::Time)
         });
     };
     let scheduled: Vec<Object> =
@@ -62,7 +64,7 @@ pub(super) fn backup_command(loss: &DataLoss<'_>, inventory: &Inventory) -> Opti
         "metadata": {"namespace": namespace.as_str(), "generateName": format!("{}-", loss.group.name)},
         "spec": spec,
     });
-    Some(format!("echo {} | kubectl create -f -", shell_quote(&object.to_string())))
+    Some(command!("echo {} | kubectl create -f -", object))
 }
 
 /// Returns the store that the request for a backup names.
@@ -84,48 +86,55 @@ fn confirming_value(request: &Request, losses: &[&DataLoss<'_>]) -> String {
     Vec::from_iter(all).join(",")
 }
 
-/// Returns the command that gives the object of a request these annotations.
-pub(crate) fn annotate(request: &Request, annotations: &str) -> String {
-    annotate_object(&subject(request), annotations)
+/// Returns the command that gives the object of a request an annotation, which is `KEY=VALUE`, or `KEY-` to remove one.
+pub(crate) fn annotate(request: &Request, annotation: &str) -> Command {
+    annotate_object(&subject(request)).arg(annotation)
 }
 
-/// Returns the command that gives an object these annotations.
-pub(crate) fn annotate_object(subject: &ObjectRef, annotations: &str) -> String {
-    let resource = match subject.group.as_str() {
-        "" => subject.kind.to_lowercase(),
-        group => format!("{}.{group}", subject.kind.to_lowercase()),
-    };
-    let namespace = match subject.namespace.as_str() {
-        "" => String::new(),
-        namespace => format!(" --namespace {namespace}"),
-    };
-    let object = shell_quote(&format!("{resource}/{}", subject.name));
-    format!(
-        "kubectl annotate --overwrite --field-manager={FIELD_MANAGER}{namespace} {object} {annotations}"
-    )
+/// Returns the command that annotates an object, without the annotations.
+pub(crate) fn annotate_object(subject: &ObjectRef) -> Command {
+    command!("kubectl annotate --overwrite --field-manager={}", FIELD_MANAGER)
+        .namespace(&subject.namespace)
+        .arg(subject.kubectl_name())
 }
 
-/// Says how to give the existing object of a request a confirmation with this value.
+/// Says how to give the existing object of a request a confirmation with this value. `condition` says when to do that.
 pub(super) fn confirming_commands(
     request: &Request,
+    condition: &str,
     value: &str,
     needs_two: bool,
     has_lapsed: bool,
-) -> Vec<String> {
-    let mut lines = Vec::new();
+) -> Advice {
+    let mut steps = Advice::default();
     if has_lapsed {
-        lines.push("first remove the old confirmation".to_owned());
-        lines.push(format!("  {}", annotate(request, &format!("{CONFIRM}-"))));
+        steps = Advice::run(
+            "first remove the old confirmation",
+            annotate(request, &format!("{CONFIRM}-")),
+        );
     }
-    let annotation = shell_quote(&format!("{CONFIRM}={value}"));
+
+    let confirm = annotate(request, &format!("{CONFIRM}={value}"));
     if needs_two {
-        lines.push("if the data may be lost, two people must agree: the sender of the request counts as one, and each other runs".to_owned());
-        lines.push(format!("  {}", annotate(request, &format!("{annotation} {APPROVE}=true"))));
-    } else {
-        lines.push("if the data may be lost, confirm that and retry".to_owned());
-        lines.push(format!("  {}", annotate(request, &annotation)));
+        let purpose = format!(
+            "{condition}, two people must agree: the sender of the request counts as one, and each other runs"
+        );
+        return steps.next(Advice::run(purpose, confirm.arg(format!("{APPROVE}=true"))));
     }
-    lines
+    steps.next(Advice::run(format!("{condition}, confirm that and retry"), confirm))
+}
+
+pub(super) const IF_DATA_MAY_GO: &str = "if the data may be lost";
+
+/// Says when these losses are to be confirmed. Nobody should agree to a loss of data that would not happen.
+pub(super) fn condition(request: &Request, losses: &[&DataLoss<'_>]) -> &'static str {
+    if !losses.iter().all(|loss| loss.keeps_data()) {
+        IF_DATA_MAY_GO
+    } else if request.old_object.as_ref().is_some_and(|old| orphans(request, old)) {
+        "its pods and data stay, but nothing replaces a member that stops; if you mean it"
+    } else {
+        "its data stays, but the database stops; if you mean it"
+    }
 }
 
 /// Says how to confirm these losses, or how two people do that.
@@ -134,36 +143,44 @@ pub(super) fn how_to_confirm(
     losses: &[&DataLoss<'_>],
     needs_two: bool,
     has_lapsed: bool,
-) -> Vec<String> {
+) -> Advice {
     let value = confirming_value(request, losses);
-    let in_manifest = format!("the annotation `{CONFIRM}: {value}`");
+    let condition = condition(request, losses);
     if request.operation == Operation::Create {
         let step = if needs_two {
             "another person must first give the database"
         } else {
             "give this object"
         };
-        return vec![format!("if the data may be lost, {step} {in_manifest}")];
+        return advice![
+            format!("{condition}, {step} the annotation "),
+            Advice::edit(CONFIRM, value)
+        ];
     }
-    let mut lines = confirming_commands(request, &value, needs_two, has_lapsed);
+
+    let mut steps = confirming_commands(request, condition, &value, needs_two, has_lapsed);
     let is_from_git = request.old_object.as_ref().and_then(Deployer::of).is_some()
         || gitops::is_controller(&request.user.name);
     if is_from_git && !needs_two {
-        lines.push(format!("or {}", how_to_commit(request, losses)));
+        steps = steps.next(advice!["or ", how_to_commit(request, losses)]);
     }
     if request.operation == Operation::Update {
-        lines.push("remove the annotation afterwards, or it confirms later losses too".to_owned());
+        steps = steps.next("remove the annotation afterwards, or it confirms later losses too");
     }
-    lines
+    steps
 }
 
 /// Says how to confirm these losses in Git.
-pub(super) fn how_to_commit(request: &Request, losses: &[&DataLoss<'_>]) -> String {
-    let annotation = format!("the annotation `{CONFIRM}: {}`", confirming_value(request, losses));
+pub(super) fn how_to_commit(request: &Request, losses: &[&DataLoss<'_>]) -> Advice {
+    let annotation = Advice::edit(CONFIRM, confirming_value(request, losses));
     if request.operation == Operation::Delete {
-        format!("first merge a commit that only gives it {annotation}, and let that sync")
+        advice![
+            "first merge a commit that only gives it the annotation ",
+            annotation,
+            ", and let that sync"
+        ]
     } else {
-        format!("give it {annotation} in the same commit")
+        advice!["give it the annotation ", annotation, " in the same commit"]
     }
 }
 
@@ -173,14 +190,17 @@ fn helm_release(object: &Object) -> Option<&str> {
 }
 
 /// Returns the command that creates the objects of a release's last revision again.
-pub(crate) fn helm_rollback(release: &str, namespace: &str) -> String {
-    let release = format!("{} --namespace {}", shell_quote(release), shell_quote(namespace));
-    format!("helm rollback {release} $(helm history {release} --max 1 | awk 'END {{print $1}}')")
+pub(crate) fn helm_rollback(release: &str, namespace: &str) -> Command {
+    let history = command!("helm history {} --namespace {} --max 1 | awk", release, namespace);
+    command!("helm rollback {} --namespace {}", release, namespace)
+        .shell(Shell::OutputOf)
+        .append(history.arg("END {print $1}"))
+        .shell(Shell::End)
 }
 
 /// Returns the warnings for a denied deletion that may come from Helm. `helm uninstall` prints
 /// warnings, but replaces the denial with "failed to delete release".
-pub(super) fn warnings_for_helm(request: &Request) -> Vec<String> {
+pub(super) fn warnings_for_helm(request: &Request) -> Vec<Advice> {
     let is_deletion = request.operation == Operation::Delete && !request.dry_run;
     let Some(old) = request.old_object.as_ref().filter(|_| is_deletion) else {
         return Vec::new();
@@ -189,47 +209,44 @@ pub(super) fn warnings_for_helm(request: &Request) -> Vec<String> {
         return Vec::new();
     }
     let target = &request.target;
-    let kind = format!("{}.{}", target.kind.to_lowercase(), target.group);
-    let object = format!("{}/{}", kind.trim_end_matches('.'), target.name);
-    let scope = match target.namespace.as_str() {
-        "" => String::new(),
-        namespace => format!(" --namespace {}", shell_quote(namespace)),
-    };
+    let denial = format!(
+        "firebreak denies deleting {} {}, because a database would lose data; if this is `helm uninstall`, the release's other objects are already gone",
+        target.kind, target.name
+    );
+    let dry_run = command!("kubectl delete --dry-run=server {}", target.kubectl_name());
     vec![
-        format!(
-            "firebreak denies deleting {} {}, because a database would lose data; if this is `helm uninstall`, the release's other objects are already gone",
-            target.kind, target.name
-        ),
-        format!(
-            "for the reason, and how to undo or finish this, run: kubectl delete --dry-run=server {}{scope}",
-            shell_quote(&object)
+        denial.into(),
+        Advice::run(
+            "for the reason, and how to undo or finish this, run",
+            dry_run.namespace(&target.namespace),
         ),
     ]
 }
 
 /// Says what the sender's tool has done by the time that its request is denied, and how to undo that.
-pub(super) fn aftermath(request: &Request) -> Option<String> {
+pub(super) fn aftermath(request: &Request) -> Option<Advice> {
     let old = request.old_object.as_ref().filter(|_| request.operation == Operation::Delete)?;
     let user = &request.user;
     if let Some(deployer) = Deployer::of(old).filter(|_| gitops::is_controller(&user.name)) {
         return Some(format!(
             "to keep the database, revert the commit; the sync ({deployer}) may have deleted its other objects"
-        ));
+        ).into());
     }
     if let Some(release) = helm_release(old) {
         let namespace = old.annotation("meta.helm.sh/release-namespace").unwrap_or_default();
-        return Some(format!(
-            "if this is `helm uninstall`, the release's other objects are already gone, its Secrets too, and it stays `uninstalling`\n\
-             to finish, which also deletes the last copy of those Secrets, confirm and uninstall again; to keep the database, recreate them with\n  \
-             {}",
-            helm_rollback(release, namespace)
-        ));
+        return Some(Advice::lines([
+            "if this is `helm uninstall`, the release's other objects are already gone, its Secrets too, and it stays `uninstalling`".into(),
+            Advice::run(
+                "to finish, which also deletes the last copy of those Secrets, confirm and uninstall again; to keep the database, recreate them with",
+                helm_rollback(release, namespace),
+            ),
+        ]));
     }
     let is_database = DatabaseOperator::of_resource(old).is_some() || old.is("apps", "StatefulSet");
     let is_from_file = old.annotation("kubectl.kubernetes.io/last-applied-configuration").is_some();
     if is_database && is_from_file && old.controller().is_none() && !request.dry_run {
         return Some(
-            "if this is `kubectl delete -f`, the file's other objects are already gone, such as its poolers, schedules and Secrets; to keep the database, apply the file again".to_owned(),
+            "if this is `kubectl delete -f`, the file's other objects are already gone, such as its poolers, schedules and Secrets; to keep the database, apply the file again".into(),
         );
     }
     let is_part = ["PersistentVolumeClaim", "StatefulSet"].contains(&request.target.kind.as_str());
@@ -238,5 +255,6 @@ pub(super) fn aftermath(request: &Request) -> Option<String> {
             "if {} is the database's operator, add it to the setting accounts.operators",
             user.name
         )
+        .into()
     })
 }

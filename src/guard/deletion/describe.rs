@@ -32,7 +32,7 @@ pub(crate) fn subject(request: &Request) -> ObjectRef {
 
 /// Formats a size in the largest binary unit that it has, as Kubernetes writes quantities.
 #[expect(clippy::cast_precision_loss, reason = "only one decimal is shown")]
-fn format_size(bytes: u64) -> String {
+pub(crate) fn format_size(bytes: u64) -> String {
     let units = [(40, "Ti"), (30, "Gi"), (20, "Mi"), (10, "Ki")];
     let Some((shift, unit)) = units.into_iter().find(|(shift, _)| bytes >> shift > 0) else {
         return bytes.to_string();

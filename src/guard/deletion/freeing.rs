@@ -3,10 +3,11 @@
 
 use jiff::Timestamp;
 
-use super::advice::confirming_commands;
+use super::advice::{IF_DATA_MAY_GO, confirming_commands};
 use super::confirmation::{CONFIRM, Confirmation};
 use super::verdict::{REQUIRE, SECOND_PERSON};
 use crate::api::policy::deletions::DeletionsSpec;
+use crate::base::advice::{advice, command};
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::guard::judge::{self, ImpactSummary, Verdict};
@@ -61,9 +62,7 @@ pub(super) fn judge(
         }
     }
     let effect = if is_retained(new) { "lets another claim overwrite" } else { "destroys" };
-    let headline = format!(
-        "it {effect} the data of the deleted claim {namespace}/{claim}; `firebreak backups --volumes` says whether that is the only copy"
-    );
+    let headline = format!("it {effect} the data of the deleted claim {namespace}/{claim}");
     let verdict = Verdict {
         headline: vec![ImpactSummary::from(headline.as_str())],
         ..Verdict::of(request, violations)
@@ -95,7 +94,17 @@ fn violation(
         limit: limit.to_owned(),
         permitted: format!("{:?}", rule.require),
         message: message.to_owned(),
-        remedy: confirming_commands(request, value, rule.second_person, lapse.is_some()).join("\n"),
+        remedy: advice![
+            command!("firebreak backups --volumes"),
+            " says whether that is the only copy"
+        ]
+        .next(confirming_commands(
+            request,
+            IF_DATA_MAY_GO,
+            value,
+            rule.second_person,
+            lapse.is_some(),
+        )),
         ..Violation::new(Reason::DeletionUnconfirmed)
     })
 }

@@ -20,7 +20,7 @@ use jiff::Timestamp;
 
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request, User};
-use crate::guard::judge::{Decision, Verdict};
+use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::{Loss, WayBack};
 use crate::model::inventory::owner_kinds;
@@ -30,8 +30,8 @@ use crate::model::inventory::{
 };
 use crate::operators::DatabaseOperator;
 pub(crate) use advice::{annotate, annotate_object, helm_rollback};
-pub(crate) use describe::{name_list, subject};
-pub(crate) use promise::{saved_file, saved_file_name};
+pub(crate) use describe::{format_size, name_list, subject};
+pub(crate) use promise::saved_file_name;
 pub(crate) use removal::orphans;
 pub(crate) use verdict::backup_gap;
 pub(crate) use writes::ordinals;
@@ -239,9 +239,18 @@ pub(crate) fn judge(
     if !policies.guards_deletions() || is_housekeeper(&request.user) {
         return None;
     }
-    if let Some(verdict) = freeing::judge(request, inventory, policies, now) {
-        return Some(verdict);
-    }
+
+    let verdict = freeing::judge(request, inventory, policies, now)
+        .or_else(|| judge_losses(inventory, policies, request, now))?;
+    Some(if verdict.passed.is_some() { verdict } else { verdict.by(Guard::Data) })
+}
+
+fn judge_losses(
+    inventory: &Inventory,
+    policies: &PolicySet,
+    request: &Request,
+    now: Timestamp,
+) -> Option<Verdict> {
     let isolated = policies.isolate(inventory);
     let has_cluster = !inventory.is_from_manifests();
     let judge_by = |known: &Inventory| {
@@ -258,19 +267,6 @@ pub(crate) fn judge(
     // A namespace can have databases, and the claims of departed ones beside them.
     let of_departed = departed(request, inventory).and_then(|known| judge_by(&known));
     Some(of_departed.filter(|other| other.decision == Decision::Deny).unwrap_or(verdict))
-}
-
-/// Whether a verdict is one of [`judge`].
-pub(crate) fn is_about_data(
-    request: &Request,
-    verdict: &Verdict,
-    inventory: &Inventory,
-    policies: &PolicySet,
-) -> bool {
-    policies.guards_deletions()
-        && verdict.passed.is_none()
-        && verdict.assessment.is_none()
-        && !losses(request, &inventory_for(request, inventory)).is_empty()
 }
 
 /// Whether a request on an object can destroy data, judging by its kind.

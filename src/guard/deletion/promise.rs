@@ -2,12 +2,12 @@
 
 use super::describe::name_list;
 use super::{DataLoss, Effect};
-use crate::base::shell::shell_quote;
+use crate::base::advice::{Advice, Command, Shell, advice, command};
 use crate::model::assessment::{Assessment, Loss, Start, WayBack};
 use crate::model::inventory::{Inventory, Keeping, Need};
 
 /// Removes what ties an object to one life, so that it can be created again and is not collected as garbage.
-const DETACH: &str = r#"kubectl patch --local -f - --type merge -p '{"metadata":{"ownerReferences":null,"uid":null}}' -o json"#;
+const DETACH: &str = r#"{"metadata":{"ownerReferences":null,"uid":null}}"#;
 
 /// Returns the name of the file into which a user saves what a database needs besides its volumes. It has the start
 /// of the database's UID, so that a successor of the same name does not overwrite the saved passwords.
@@ -17,19 +17,14 @@ pub(crate) fn saved_file_name(namespace: &str, name: &str, uid: &str) -> String 
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(".")
 }
 
-/// Returns that name as a word of a shell command.
-pub(crate) fn saved_file(namespace: &str, name: &str, uid: &str) -> String {
-    shell_quote(&saved_file_name(namespace, name, uid))
-}
-
 fn list(needs: &[Need]) -> String {
     let names: Vec<String> = needs.iter().map(Need::to_string).collect();
     name_list(names.iter().map(String::as_str))
 }
 
 impl DataLoss<'_> {
-    fn undelete_command(&self) -> String {
-        format!("`firebreak undelete {}/{}`", self.group.namespace, self.group.name)
+    fn undelete_command(&self) -> Advice {
+        command!("firebreak undelete {}/{}", self.group.namespace, self.group.name).into()
     }
 
     /// Returns the names of its PersistentVolumes that are being deleted, and that the request lets go.
@@ -77,84 +72,102 @@ impl DataLoss<'_> {
     }
 
     /// Tells the sender of an admitted deletion what would bring the database back. Each warning has room for one fact.
-    pub(super) fn promise(&self, inventory: &Inventory) -> Vec<String> {
+    pub(super) fn promise(&self, inventory: &Inventory) -> Vec<Advice> {
         let command = self.undelete_command();
         let Some(way) = &self.way_back else {
             // The database itself stays, and has to be moved aside first, so this is no promise.
             if self.effect == Effect::AllData && self.is_kept_by_firebreak() {
-                return vec![format!(
-                    "its volumes are kept, and {command} says how to get them back"
-                )];
+                return vec![advice![
+                    "its volumes are kept, and ",
+                    command,
+                    " says how to get them back"
+                ]];
             }
             return Vec::new();
         };
         if let Some(key) = way.lost_key() {
-            return vec![format!(
-                "the volumes of {} are unreadable, unless you have saved {key}",
-                self.group
-            )];
+            return vec![
+                format!(
+                    "the volumes of {} are unreadable, unless you have saved {key}",
+                    self.group
+                )
+                .into(),
+            ];
         }
         let mut warnings = Vec::new();
         let missing = list(&way.missing);
         if self.effect == Effect::Kept || self.effect == Effect::Backup {
             if !missing.is_empty() {
-                warnings.push(format!(
-                    "to start {} again, you also need what goes with it: {missing}",
-                    self.group
-                ));
+                warnings.push(
+                    format!(
+                        "to start {} again, you also need what goes with it: {missing}",
+                        self.group
+                    )
+                    .into(),
+                );
             }
             return warnings;
         }
         if way.is_promised() {
-            warnings.push(format!(
-                "its volumes are kept, so {command} brings it back, if an administrator runs it"
-            ));
+            warnings.push(advice![
+                "its volumes are kept, so ",
+                &command,
+                " brings it back, if an administrator runs it"
+            ]);
         }
         if let Some(doubt) = self.doubt(way, inventory) {
-            warnings.push(format!("{command} may not get every write back, because {doubt}"));
+            warnings.push(advice![&command, " may not get every write back, because ", doubt]);
         }
         if !missing.is_empty() {
-            warnings.push(format!(
-                "besides its volumes, {command} also needs what goes with it: {missing}"
-            ));
+            warnings.push(advice![
+                "besides its volumes, ",
+                command,
+                " also needs what goes with it: ",
+                missing
+            ]);
         }
         warnings
     }
 
     /// Says, before a deletion is confirmed, what `undelete` would lack, and how to save that.
-    pub(super) fn what_to_save(&self, inventory: &Inventory) -> Vec<String> {
+    pub(super) fn what_to_save(&self, inventory: &Inventory) -> Vec<Advice> {
         let Some(way) = &self.way_back else { return Vec::new() };
         let command = self.undelete_command();
         let mut lines = Vec::new();
         if let Some(doubt) = self.doubt(way, inventory) {
-            lines.push(format!("{command} may not get every write back, because {doubt}"));
+            lines.push(advice![&command, " may not get every write back, because ", doubt]);
         }
         let volumes = self.terminating_volumes(inventory);
-        if !way.missing.is_empty() {
-            lines.push(format!(
-                "an administrator who runs {command} also needs what goes with it: {}; save that first",
-                list(&way.missing)
-            ));
+        let purpose = if !way.missing.is_empty() {
+            let needs =
+                format!(" also needs what goes with it: {}; save that first", list(&way.missing));
+            advice!["an administrator who runs ", command, needs]
         } else if !volumes.is_empty() {
-            lines.push("its disk stays, so save the PersistentVolume first, and create it again afterwards".to_owned());
+            "its disk stays, so save the PersistentVolume first, and create it again afterwards"
+                .into()
         } else if !way.new_logins.is_empty() {
             // A Secret that a user has created has no owner, and stays. firebreak cannot tell, because it reads no Secret.
-            lines.push(format!(
-                "if an administrator brings it back with {command}, clients may get a new password, unless you save {} first",
+            let risk = format!(
+                ", clients may get a new password, unless you save {} first",
                 list(&way.new_logins)
-            ));
+            );
+            advice!["if an administrator brings it back with ", command, risk]
         } else {
             return lines;
-        }
+        };
+
         // Every denial saves to the same file, so each saves all that even the loss of the namespace would take.
         let database = Assessment::lasting(inventory, self.group);
         let widest = database.and_then(|own| own.way_back(Loss::Namespace, |_| true));
-        lines.push(format!("  {}", self.save_command(widest.as_ref().unwrap_or(way), &volumes)));
+        lines.push(Advice::run(
+            purpose,
+            self.save_command(widest.as_ref().unwrap_or(way), &volumes),
+        ));
         lines
     }
 
     /// The user runs it, because firebreak reads no Secret.
-    fn save_command(&self, way: &WayBack, volumes: &[&str]) -> String {
+    fn save_command(&self, way: &WayBack, volumes: &[&str]) -> Command {
         let namespace = &self.group.namespace;
         let needs = || way.missing.iter().chain(&way.new_logins);
         let mut names: Vec<String> =
@@ -162,17 +175,25 @@ impl DataLoss<'_> {
         names.extend(volumes.iter().map(|name| format!("pv/{name}")));
         names.sort();
         names.dedup();
-        let names: Vec<String> = names.iter().map(String::as_str).map(shell_quote).collect();
-        let get = |objects: &str| format!("kubectl get --namespace {namespace} {objects} -o json");
-        let mut read = get(&names.join(" "));
+
+        let get = command!("kubectl get --namespace {}", namespace);
+        let mut read = get.clone().args(names).args(["-o", "json"]);
         // An account is of no use without its permissions.
         if needs().any(|need| need.kind == "ServiceAccount") {
-            read = format!("{read} && {}", get("roles,rolebindings"));
+            read = read.shell(Shell::And).append(get).args(["roles,rolebindings", "-o", "json"]);
         }
         let uid = self.group.identity().map_or("", |identity| &identity.uid);
-        let file = saved_file(namespace, &self.group.name, uid);
+        let file = saved_file_name(namespace, &self.group.name, uid);
         // A pipe from kubectl would exit with 0 if an object is forbidden or already gone, and would overwrite an earlier
         // file that has it.
-        format!(r#"(umask 077; all=$({read}) && printf %s "$all" | {DETACH} >{file})"#)
+        Command::default()
+            .shell(Shell::Privately)
+            .shell(Shell::Collect)
+            .append(read)
+            .shell(Shell::PassOnIfComplete)
+            .append(command!("kubectl patch --local -f - --type merge -p {} -o json", DETACH))
+            .shell(Shell::ToFile)
+            .arg(file)
+            .shell(Shell::End)
     }
 }

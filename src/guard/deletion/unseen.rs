@@ -4,8 +4,9 @@ use super::advice::annotate;
 use super::confirmation::CONFIRM;
 use super::freeing::is_kept_without_claim;
 use super::subject;
+use crate::base::advice::{Advice, advice, command};
 use crate::base::request::{Operation, Request};
-use crate::guard::judge::{self, Verdict};
+use crate::guard::judge::{self, Pass, Verdict};
 use crate::guard::policy::{PolicySet, Reason, Violation};
 use crate::model::inventory::{CLAIM, Inventory};
 
@@ -19,8 +20,11 @@ pub(super) fn judge(
         .old_object
         .as_ref()
         .filter(|old| request.operation == Operation::Delete && !old.is_terminating())?;
+    let mut where_to_look = Advice::default();
     let message = if is_kept_without_claim(old) {
-        "it has the data of a deleted claim, and its disk would be left without a name; `firebreak backups --volumes` says whose data that is".to_owned()
+        where_to_look =
+            advice![command!("firebreak backups --volumes"), " says whose data that is"];
+        "it has the data of a deleted claim, and its disk would be left without a name".to_owned()
     } else if old.is("", "PersistentVolume") && old.value()["status"]["phase"] == "Released" {
         return None;
     } else {
@@ -36,8 +40,11 @@ pub(super) fn judge(
         || super::is_owner_kind(old.reference());
     if is_routine || !holds_volumes || old.annotation(CONFIRM).is_some() {
         return Some(Verdict {
-            warnings: vec![judge::truncate_warning(&message)],
-            ..Verdict::passed(request, "the deletion is confirmed, or takes no volumes")
+            warnings: vec![Advice::from(message).and(where_to_look)],
+            ..Verdict::passed(
+                request,
+                Pass::not_checked("the deletion is confirmed, or takes no volumes"),
+            )
         });
     }
     let (policy, _) =
@@ -46,10 +53,10 @@ pub(super) fn judge(
         policy: policy.name.clone(),
         limit: super::verdict::REQUIRE.to_owned(),
         message,
-        remedy: format!(
-            "if any data in it may be lost, confirm that and retry\n  {}",
-            annotate(request, &format!("{CONFIRM}=unchecked"))
-        ),
+        remedy: where_to_look.next(Advice::run(
+            "if any data in it may be lost, confirm that and retry",
+            annotate(request, &format!("{CONFIRM}=unchecked")),
+        )),
         enforcement: policy.deletion_enforcement(),
         ..Violation::new(Reason::DeletionUnconfirmed)
     };

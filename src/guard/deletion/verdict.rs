@@ -8,9 +8,10 @@ use super::confirmation::Confirmation;
 use super::describe::{MAX_NAMED, name_list};
 use super::{DataLoss, Effect, advice, subject};
 use crate::api::policy::deletions::{DeletionsSpec, Requirement};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::{format_age, format_duration};
 use crate::base::request::Request;
-use crate::guard::judge::{self, Decision, ImpactSummary, Verdict, controller};
+use crate::guard::judge::{self, Decision, ImpactSummary, Pass, Verdict, controller};
 use crate::guard::policy::{Enforcement, Policy, PolicySet, Reason, Violation};
 use crate::model::assessment::{Assessment, Backup, NoBackup, Scenario, age_of};
 use crate::model::inventory::Inventory;
@@ -110,7 +111,10 @@ impl Case<'_> {
         let losses: Vec<&DataLoss<'_>> =
             all.iter().filter(|loss| !is_operator || self.binds_operator(loss)).collect();
         if losses.is_empty() {
-            return Verdict::passed(self.request, "an operator manages its database");
+            return Verdict::passed(
+                self.request,
+                Pass::not_checked("an operator manages its database"),
+            );
         }
         let mut violations = Vec::new();
         let mut unconfirmed: Vec<&DataLoss<'_>> = Vec::new();
@@ -123,6 +127,11 @@ impl Case<'_> {
         }
         let mut verdict = Verdict::of(self.request, violations);
         verdict.subject = subject(self.request);
+        for loss in &losses {
+            let rules = self.policies.deletion_rules(loss.group, self.inventory);
+            verdict.policies.extend(rules.map(|(policy, _)| policy.name.clone()));
+        }
+
         self.shorten(&mut verdict.violations);
         self.advise(&mut verdict, &unconfirmed);
         let shown = if unconfirmed.is_empty() { &losses } else { &unconfirmed };
@@ -136,10 +145,12 @@ impl Case<'_> {
             let protected =
                 losses.iter().filter_map(|loss| Some((loss, self.enforced_rule(loss)?)));
             let notes = protected.flat_map(|(loss, rule)| {
-                self.note(loss, rule).into_iter().chain(loss.promise(self.inventory))
+                self.note(loss, rule)
+                    .map(Advice::from)
+                    .into_iter()
+                    .chain(loss.promise(self.inventory))
             });
-            let notes = notes.take(MAX_NAMED);
-            verdict.warnings.extend(notes.map(|note| judge::truncate_warning(&note)));
+            verdict.warnings.extend(notes.take(MAX_NAMED));
         }
         verdict
     }
@@ -220,7 +231,11 @@ impl Case<'_> {
             Requirement::Confirmation => (
                 Reason::DeletionUnconfirmed,
                 REQUIRE,
-                format!("the loss is not confirmed; {backup}"),
+                if loss.keeps_data() {
+                    "the deletion is not confirmed".to_owned()
+                } else {
+                    format!("the loss is not confirmed; {backup}")
+                },
             ),
             Requirement::Backup => (Reason::DeletionWithoutBackup, REQUIRE, backup),
         };
@@ -233,7 +248,7 @@ impl Case<'_> {
             remedy: gap
                 .filter(|_| {
                     rule.require == Requirement::Backup
-                        || self.has_cluster && !loss.is_kept_by_firebreak()
+                        || (self.has_cluster && !loss.is_kept_by_firebreak() && !loss.keeps_data())
                 })
                 .map(|gap| self.backup_advice(loss, &gap, rule.require))
                 .unwrap_or_default(),
@@ -276,9 +291,9 @@ impl Case<'_> {
         loss: &DataLoss<'_>,
         gap: &BackupGap,
         requirement: Requirement,
-    ) -> String {
+    ) -> Advice {
         if !self.has_cluster {
-            return "specify --context or --world, so that its backups are known".to_owned();
+            return "specify --context or --world, so that its backups are known".into();
         }
         let age = loss.data.created.and_then(|created| age_of(created, self.now));
         if let Some(age) =
@@ -287,28 +302,29 @@ impl Case<'_> {
             return format!(
                 "the database is only {} old, so it may hold nothing yet",
                 format_age(age)
-            );
+            )
+            .into();
         }
         if let Some(obstacle) = gap.obstacle {
-            return format!("to get a backup that counts, {obstacle}");
+            return advice!["to get a backup that counts, ", obstacle];
         }
         // Another backup would go with the database, or with the volume or namespace of its store, too.
         let kind = &self.request.target.kind;
         let is_store = kind.starts_with("PersistentVolume") || *kind == "Namespace";
         if loss.effect == Effect::Backup && (loss.event.is_some() || is_store) {
-            return String::new();
+            return Advice::default();
         }
         match advice::backup_command(loss, self.inventory) {
             Some(command) if requirement == Requirement::Confirmation => {
-                format!("to take a backup before you confirm, run this\n  {command}")
+                Advice::run("to take a backup before you confirm, run this", command)
             }
             Some(command) => {
-                format!("to take a backup, run this, and retry when it has completed\n  {command}")
+                Advice::run("to take a backup, run this, and retry when it has completed", command)
             }
-            None => format!(
-                "to get backups that outlive it, see `firebreak risks {}/{}`",
-                loss.group.namespace, loss.group.name
-            ),
+            None => advice![
+                "to get backups that outlive it, see ",
+                command!("firebreak risks {}/{}", loss.group.namespace, loss.group.name)
+            ],
         }
     }
 
@@ -326,7 +342,7 @@ impl Case<'_> {
                 let names = name_list(groups.map(|id| self.inventory.group(id).name.as_str()));
                 shortened.push(Violation {
                     message: format!("further databases are not confirmed either: {names}"),
-                    remedy: String::new(),
+                    remedy: Advice::default(),
                     group: None,
                     ..Violation::clone(first)
                 });
@@ -349,26 +365,21 @@ impl Case<'_> {
                 .deletion_rules(loss.group, self.inventory)
                 .any(|(_, rule)| self.lapse(&confirmation, rule).is_some())
         });
-        let mut lines = if self.has_cluster {
+        let mut steps = if self.has_cluster {
             let first = unconfirmed.iter().take(MAX_NAMED);
-            let mut lines: Vec<String> =
-                first.flat_map(|loss| loss.what_to_save(self.inventory)).collect();
-            lines.extend(advice::how_to_confirm(request, unconfirmed, needs_two, has_lapsed));
-            lines
+            Advice::lines(first.flat_map(|loss| loss.what_to_save(self.inventory)))
+                .next(advice::how_to_confirm(request, unconfirmed, needs_two, has_lapsed))
         } else {
-            vec![format!(
-                "if the data may be lost, {}",
-                advice::how_to_commit(request, unconfirmed)
-            )]
+            let condition = advice::condition(request, unconfirmed);
+            advice![condition, ", ", advice::how_to_commit(request, unconfirmed)]
         };
         if verdict.decision == Decision::Deny {
-            lines.extend(advice::aftermath(request));
+            steps = steps.next(advice::aftermath(request).unwrap_or_default());
         }
+
         let open = verdict.violations.iter_mut().filter(|own| own.exempted_by.is_none());
         if let Some(last) = open.max_by_key(|violation| violation.enforcement) {
-            lines.insert(0, std::mem::take(&mut last.remedy));
-            lines.retain(|line| !line.is_empty());
-            last.remedy = lines.join("\n");
+            last.remedy = std::mem::take(&mut last.remedy).next(steps);
         }
     }
 

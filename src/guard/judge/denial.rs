@@ -2,6 +2,7 @@
 //! judged right now.
 
 use super::{JudgeContext, Verdict, explain};
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::chaos::{Experiment, Unreadable};
@@ -31,9 +32,9 @@ impl JudgeContext<'_> {
         let mut violations = invalid_policy_violations(self.policies);
         let Some((policy, enforcement)) = strictest(self.policies) else {
             let mut verdict = Verdict::of(self.request, violations);
-            verdict.warnings = vec![problem.to_string()];
+            verdict.warnings = vec![problem.to_string().into()];
             if self.policies.is_empty() {
-                verdict.warnings.push(explain::NO_POLICY_WARNING.to_owned());
+                verdict.warnings.push(explain::NO_POLICY_WARNING.into());
             }
             return verdict;
         };
@@ -59,7 +60,7 @@ pub(crate) fn deny_under_policies(
     };
     let problem = Unreadable::new("", cause, "");
     let mut violation = unconditional_violation(reason, &problem, policy, enforcement);
-    violation.remedy = String::new();
+    violation.remedy = Advice::default();
     violations.push(violation);
     Verdict::of(request, violations)
 }
@@ -147,7 +148,7 @@ fn unconditional_violation(
         permitted: problem.expected.clone(),
         field: problem.field.clone(),
         message: message(reason, problem),
-        remedy: format!("expected {}", problem.expected),
+        remedy: format!("expected {}", problem.expected).into(),
         enforcement,
         ..Violation::new(reason)
     }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use super::render::MergedViolation;
 use super::{Assessment, Decision, ImpactSummary, JudgeContext, Verdict, merge_violations};
+use crate::base::advice::Advice;
 use crate::base::calendar::duration::format_duration;
 use crate::base::request::User;
 use crate::chaos::{
@@ -154,23 +155,23 @@ pub(super) fn exemption_warnings(verdict: &Verdict) -> impl Iterator<Item = Stri
 }
 
 /// Returns a warning for each violation that only warns, or that an Exemption lifts.
-pub(crate) fn violation_warnings(verdict: &Verdict) -> Vec<String> {
-    let exempted = exemption_warnings(verdict).map(|warning| truncate(&warning));
+pub(crate) fn violation_warnings(verdict: &Verdict) -> Vec<Advice> {
+    let exempted = exemption_warnings(verdict).map(Advice::from);
     warned_violations(verdict).into_iter().chain(exempted).collect()
 }
 
 /// Returns a warning for each violation that only warns.
-pub(crate) fn warned_violations(verdict: &Verdict) -> Vec<String> {
+pub(crate) fn warned_violations(verdict: &Verdict) -> Vec<Advice> {
     let warned = merge_violations(verdict.enforced(Enforcement::Warn));
-    warned.iter().map(|merged| truncate(&merged.summary())).collect()
+    warned.iter().map(|merged| merged.summary().into()).collect()
 }
 
-/// Returns the warnings for a verdict, each truncated to the API server's limit.
+/// Returns the warnings for a verdict.
 pub(super) fn warnings(
     assessment: &Assessment,
     verdict: &Verdict,
     context: JudgeContext<'_>,
-) -> Vec<String> {
+) -> Vec<Advice> {
     let experiment = &assessment.experiment;
     let mut warnings: Vec<String> = Vec::new();
     if context.policies.is_empty() {
@@ -189,21 +190,24 @@ pub(super) fn warnings(
     warnings.extend(liveness_warning(assessment, context.inventory));
     warnings.extend(host_network_warning(assessment, context.inventory));
     warnings.extend(grace_period_warnings(assessment, context.inventory));
+
+    let mut warnings: Vec<Advice> = warnings.into_iter().map(Advice::from).collect();
     if verdict.decision == Decision::Deny {
-        warnings.extend(packet_loss_warning(experiment));
+        warnings.extend(packet_loss_warning(experiment).map(Advice::from));
     } else {
         let case = context.case(experiment, &assessment.blast);
         warnings.extend(policy::caveats(&case, context.policies, &verdict.violations));
         let maintenance = policy::Maintenance::of(context.policies, &case);
-        warnings.extend(maintenance.and_then(policy::Maintenance::archive_warning));
+        warnings
+            .extend(maintenance.and_then(policy::Maintenance::archive_warning).map(Advice::from));
         if !warned.is_empty() && policy::is_stuck(&verdict.violations, &case) {
-            warnings.push(policy::STUCK_EVICTION.to_owned());
+            warnings.push(policy::STUCK_EVICTION.into());
         }
     }
     if context.inventory.assumed() {
-        warnings.push("pods were inferred from manifests and assumed to be healthy".to_owned());
+        warnings.push("pods were inferred from manifests and assumed to be healthy".into());
     }
-    warnings.iter().map(|warning| truncate(warning)).collect()
+    warnings
 }
 
 impl Assessment {
@@ -232,7 +236,7 @@ impl Assessment {
 
 /// Formats a note as a warning.
 pub(super) fn note(note: &Note) -> String {
-    truncate(&format!("{}: {}", note.field, note.message))
+    format!("{}: {}", note.field, note.message)
 }
 
 /// Explains why packet loss counts as isolation: the action is still named after the loss, even
@@ -379,14 +383,6 @@ fn denied_runs_warning(
     Some(format!(
         "the runs or steps of this object would be denied: they are created by {account}, which is not in accounts.allow of policy {policy}"
     ))
-}
-
-pub(crate) fn truncate(text: &str) -> String {
-    if text.chars().count() <= MAX_WARNING_CHARS {
-        return text.to_owned();
-    }
-    let cut: String = text.chars().take(MAX_WARNING_CHARS - 1).collect();
-    format!("{cut}…")
 }
 
 #[cfg(test)]

@@ -1,5 +1,6 @@
 //! Judges an admission request against the inventory and the policies, as one pure function.
 
+mod basis;
 pub(crate) mod controller;
 mod existing;
 mod explain;
@@ -16,18 +17,18 @@ mod suggest;
 mod undeclared;
 mod verdict;
 
+pub(crate) use basis::{CANNOT_RUN, COULD_NOT_BE_JUDGED, Gap};
+pub use basis::{Guard, Pass, PassKind};
 pub(crate) use denial::compilation_verdict;
 pub(crate) use denial::policy_independent;
 pub(crate) use denial::{deny_always, deny_under_policies};
 pub(crate) use explain::{
-    NO_MATCHING_PODS, PODS_NOT_IN_FILES, truncate as truncate_warning, violation_warnings,
-    warned_violations,
+    NO_MATCHING_PODS, PODS_NOT_IN_FILES, violation_warnings, warned_violations,
 };
 pub(crate) use parse::end_with_workflow;
-pub use reevaluate::applied_policies;
 pub(crate) use reevaluate::judge_without_object;
 pub(crate) use reevaluate::{evaluate_experiment, judge_again, partition_owned, without_status};
-pub(crate) use render::{EXEMPT_IN_CLUSTER, merge_violations};
+pub(crate) use render::{exempt_in_cluster, merge_violations};
 pub use request_class::{RequestClass, classify_request};
 pub(crate) use stops::{Reading, is_chaos, is_in_scope};
 pub use suggest::{Change, Suggestion, apply};
@@ -38,12 +39,16 @@ use std::borrow::Cow;
 
 use jiff::Timestamp;
 
+use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::chaos::{self, Experiment, Fault, Recognition, Unreadable};
 use crate::guard::blast::{self, BlastRadius};
-use crate::guard::policy::{self, Enforcement, PolicyCase, PolicySet, Reason, Violation};
+use crate::guard::policy::{
+    self, Enforcement, Evaluation, PolicyCase, PolicySet, Reason, Violation,
+};
 use crate::model::inventory::Inventory;
+use crate::operators::DatabaseOperator;
 use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
 /// Judges a request. Every request gets a verdict, regardless of its content.
@@ -69,11 +74,26 @@ pub fn judge(
     {
         // Controllers log the denial message but not always the warnings, so the hint goes into the
         // message.
-        let separator = if last.remedy.is_empty() { "" } else { "; " };
-        last.remedy = format!("{}{separator}{hint}", last.remedy);
+        last.remedy = std::mem::take(&mut last.remedy).and(hint);
     }
     context.apply_stops(&mut verdict);
+
+    if let Some(pass) = verdict.passed.filter(|pass| pass.kind == PassKind::NoDatabase)
+        && is_database(&request.target, inventory)
+    {
+        verdict.passed = Some(pass.for_database(request_class::changes_spec(request)));
+    } else if verdict.passed.is_none() && verdict.guards.is_empty() {
+        verdict.guards.insert(Guard::Chaos);
+    }
     verdict
+}
+
+/// Whether an object is a resource of a database operator, or the workload of a database.
+fn is_database(object: &ObjectRef, inventory: &Inventory) -> bool {
+    let names = [&object.group, &object.kind, &object.namespace, &object.name].map(String::as_str);
+    let mut groups = inventory.groups_in(&object.namespace);
+    DatabaseOperator::of(&object.group).is_some()
+        || groups.any(|(_, group)| group.database.is_some() && group.resource() == names)
 }
 
 /// Returns true if the object is a pod of an existing Job. The Job was judged as a whole, with its
@@ -182,25 +202,35 @@ impl JudgeContext<'_> {
             (RequestClass::Pass(removal::ALREADY_DOWN), _) => self.pass_repair(),
             (RequestClass::Pass(cause), _) => Verdict::passed(request, cause),
             // A policy is validated without the inventory, so it can be fixed at any time.
-            (RequestClass::Rule(object), _) => validate_policy(request, object),
+            (RequestClass::Rule(object), _) => {
+                validate_policy(request, object).by(Guard::Configuration)
+            }
             (RequestClass::Forged(_), _) if is_looping && self.only_saves_records() => {
                 Verdict::passed(
                     request,
-                    "it only saves records, and another denial would inject again",
+                    Pass::not_checked(
+                        "it only saves records, and another denial would inject again",
+                    ),
                 )
             }
             (class, Some(_)) if parse::lacks_evidence(self, &class) => Verdict::passed(
                 request,
-                "it is not declared as chaos, and there is no evidence without an inventory",
+                Pass::not_checked(
+                    "it is not declared as chaos, and there is no evidence without an inventory",
+                ),
             ),
             (RequestClass::Change { .. } | RequestClass::Removal(_), None)
                 if controller::is_by_live_engine(request, inventory) =>
             {
-                Verdict::passed(request, "it is the fault of a ChaosEngine, which was judged")
+                Verdict::passed(
+                    request,
+                    Pass::harmless("it is the fault of a ChaosEngine, which was judged"),
+                )
             }
-            (RequestClass::Removal(_), None) if self.is_fault_of_job() => {
-                Verdict::passed(request, "it is the fault of a run's Job, which was judged")
-            }
+            (RequestClass::Removal(_), None) if self.is_fault_of_job() => Verdict::passed(
+                request,
+                Pass::harmless("it is the fault of a run's Job, which was judged"),
+            ),
             (RequestClass::Removal(object), _) => self.judge_removal(object),
             (_, Some(cause)) => {
                 self.refuse(Reason::InventoryUnavailable, &inventory_unavailable(cause))
@@ -212,7 +242,7 @@ impl JudgeContext<'_> {
             (RequestClass::Injection(object), None)
                 if is_pod_of_existing_job(inventory, request, object) =>
             {
-                Verdict::passed(request, "it is made of a Job, which was judged")
+                Verdict::passed(request, Pass::harmless("it is made of a Job, which was judged"))
             }
             (RequestClass::Injection(object), None) => self.judge_injection(object),
         }
@@ -234,7 +264,7 @@ impl JudgeContext<'_> {
                 verdict = Verdict { suggestion: None, ..of_runs };
                 for violation in &mut verdict.violations {
                     violation.field.clear();
-                    RESUMED_RUN_REMEDY.clone_into(&mut violation.remedy);
+                    violation.remedy = RESUMED_RUN_REMEDY.into();
                 }
             }
         }
@@ -278,7 +308,7 @@ impl JudgeContext<'_> {
         object: &Object,
     ) -> Verdict {
         match parsed {
-            Ok(None) => Verdict::passed(self.request, "no chaos object"),
+            Ok(None) => Verdict::passed(self.request, Pass::NO_CHAOS),
             Ok(Some(experiment)) => {
                 let others = inventory_without_sender(self, &experiment);
                 let context = JudgeContext { inventory: &others, ..self };
@@ -307,7 +337,7 @@ impl JudgeContext<'_> {
             };
             experiment = evidence;
         }
-        let (blast, mut violations) = self.violations(&experiment);
+        let (blast, Evaluation { mut violations, policies }) = self.evaluate(&experiment);
         if !blocked.is_empty() && experiment.faults.iter().all(network_policy::is_isolation) {
             network_policy::keep_certain(&mut violations, &blocked);
         }
@@ -319,7 +349,10 @@ impl JudgeContext<'_> {
             is_downgraded |= violation.enforcement == Enforcement::Deny;
             violation.enforcement = violation.enforcement.min(Enforcement::Warn);
         }
-        let mut verdict = Verdict::of(self.request, violations);
+        let is_maintenance =
+            policy::Maintenance::of(self.policies, &self.case(&experiment, &blast)).is_some();
+        let guard = if is_maintenance { Guard::Maintenance } else { Guard::Chaos };
+        let mut verdict = Verdict { policies, ..Verdict::of(self.request, violations).by(guard) };
         if verdict.decision == Decision::Deny {
             verdict.suggestion = suggest::suggest(self, &experiment, object, &verdict.violations);
         }
@@ -333,7 +366,7 @@ impl JudgeContext<'_> {
         let is_admitted = verdict.decision != Decision::Deny;
         verdict
             .warnings
-            .extend(existing.filter(|_| is_downgraded && is_admitted).map(str::to_owned));
+            .extend(existing.filter(|_| is_downgraded && is_admitted).map(Advice::from));
         // Without an assessment nothing is reserved, so the request does not depend on the ledger either.
         verdict.assessment = existing.is_none().then(|| Box::new(assessment));
         verdict
@@ -343,27 +376,29 @@ impl JudgeContext<'_> {
     fn pass_with_notes(self, experiment: &Experiment) -> Verdict {
         let notes = experiment.notes.iter().map(explain::note);
         Verdict {
-            warnings: notes.collect(),
-            ..Verdict::passed(self.request, "nothing in it injects")
+            warnings: notes.map(Advice::from).collect(),
+            ..Verdict::passed(self.request, request_class::INJECTS_NOTHING)
         }
     }
 
-    /// Computes the blast radius of an experiment and returns it with all violations.
-    fn violations(self, experiment: &Experiment) -> (BlastRadius, Vec<Violation>) {
+    /// Computes the blast radius of an experiment, and returns it with what the policies say of it.
+    fn evaluate(self, experiment: &Experiment) -> (BlastRadius, Evaluation) {
         let blast = blast::measure(experiment, self.inventory);
         let case = self.case(experiment, &blast);
-        let mut violations = invalid_policy_violations(self.policies);
-        violations.extend(self.unreadable_violations(experiment));
-        violations.extend(if experiment.declared {
-            policy::evaluate(self.policies, &case)
+        let evaluation = if experiment.declared {
+            Evaluation::of(self.policies, &case)
         } else {
             policy::evaluate_evidence(self.policies, &case)
-        });
+        };
+
+        let mut violations = invalid_policy_violations(self.policies);
+        violations.extend(self.unreadable_violations(experiment));
+        violations.extend(evaluation.violations);
         self.waive_unreadable(&mut violations);
         if let Some(maintenance) = policy::Maintenance::of(self.policies, &case) {
             maintenance.apply_overrides(self.policies, &mut violations);
         }
-        (blast, violations)
+        (blast, Evaluation { violations, ..evaluation })
     }
 }
 

@@ -1,7 +1,8 @@
 //! Reports the connections that a NetworkPolicy without a chaos label blocks. A certain cut is a
 //! violation, and any other is a warning and a suspicion.
 
-use super::{JudgeContext, Verdict, explain};
+use super::{JudgeContext, Pass, Verdict};
+use crate::base::advice::Advice;
 use crate::chaos::{DependencyClass, Experiment, Fault, FaultTarget};
 use crate::guard::blast::{self, BlockedConnection};
 use crate::guard::policy::{self, Violation};
@@ -35,16 +36,16 @@ pub(super) fn keep_certain(violations: &mut Vec<Violation>, blocked: &[BlockedCo
         } else {
             "; also add the rules that the warnings name, or it is admitted and can still cause an outage"
         };
-        violation.remedy = format!("add {}{others}", rules.join(" and "));
+        violation.remedy = format!("add {}{others}", rules.join(" and ")).into();
         !rules.is_empty()
     });
 }
 
-pub(super) fn warnings(blocked: &[BlockedConnection]) -> impl Iterator<Item = String> {
+pub(super) fn warnings(blocked: &[BlockedConnection]) -> impl Iterator<Item = Advice> {
     blocked
         .iter()
         .filter(|cut| !cut.is_certain)
-        .map(|cut| explain::truncate(&format!("{}; add {}", cut.message, cut.rule)))
+        .map(|cut| format!("{}; add {}", cut.message, cut.rule).into())
 }
 
 impl JudgeContext<'_> {
@@ -56,7 +57,7 @@ impl JudgeContext<'_> {
         is_existing: impl FnOnce() -> bool,
     ) -> Verdict {
         let Some(first) = blocked.first() else {
-            return Verdict::passed(self.request, "it reaches no database");
+            return Verdict::passed(self.request, Pass::no_database("it reaches no database"));
         };
         let blast = blast::measure(experiment, self.inventory);
         let mut findings =
@@ -66,7 +67,7 @@ impl JudgeContext<'_> {
             let own = blocked.iter().find(|cut| Some(cut.group) == finding.group);
             let cut = own.unwrap_or(first);
             finding.message.clone_from(&cut.message);
-            finding.remedy = format!("add {}", cut.rule);
+            finding.remedy = format!("add {}", cut.rule).into();
             if is_existing {
                 finding.enforcement = finding.enforcement.min(policy::Enforcement::Warn);
             }

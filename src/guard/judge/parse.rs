@@ -354,7 +354,7 @@ mod tests {
             let denied = judge_owned_pod(user);
             assert_eq!(denied.decision, Decision::Deny, "{user}");
             let mut warnings = denied.warnings.iter();
-            assert!(warnings.any(|it| it.contains("accounts.operators")), "{user}");
+            assert!(warnings.any(|it| it.plain().contains("accounts.operators")), "{user}");
         }
     }
 
@@ -368,6 +368,6 @@ mod tests {
         });
         assert_eq!(denied.decision, Decision::Deny);
         let mut warnings = denied.warnings.iter();
-        assert!(!warnings.any(|it| it.contains("accounts.operators")));
+        assert!(!warnings.any(|it| it.plain().contains("accounts.operators")));
     }
 }

@@ -4,12 +4,13 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use super::{Assessment, Decision, Verdict, explain, judge};
+use super::{Assessment, Decision, Guard, Verdict, explain, judge};
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
 use crate::chaos::Experiment;
 use crate::guard::blast;
-use crate::guard::policy::{self, PolicyCase, PolicySet, Violation};
+use crate::guard::policy::{self, Evaluation, PolicyCase, PolicySet, Violation};
 use crate::model::inventory::Inventory;
 
 /// Judges the creation of an object that may already exist. The existing copy is not counted as a
@@ -27,30 +28,6 @@ pub(crate) fn judge_again(
     judge(others.as_deref().unwrap_or(inventory), policies, request, now)
 }
 
-/// Returns the names of the policies that applied to a verdict. The set is empty if no blast radius
-/// was computed.
-#[must_use]
-pub fn applied_policies(
-    verdict: &Verdict,
-    request: &Request,
-    inventory: &Inventory,
-    policies: &PolicySet,
-    now: Timestamp,
-) -> BTreeSet<String> {
-    let Some(assessment) = &verdict.assessment else {
-        return BTreeSet::new();
-    };
-    let case = PolicyCase {
-        request,
-        experiment: &assessment.experiment,
-        blast: &assessment.blast,
-        inventory,
-        now,
-    };
-    let names = policy::applicable_policies(policies, &case).into_iter();
-    names.map(str::to_owned).collect()
-}
-
 /// Evaluates an experiment that has no chaos object. Returns the violations and the names of the
 /// policies that applied.
 #[must_use]
@@ -62,8 +39,7 @@ pub(crate) fn evaluate_experiment(
     now: Timestamp,
 ) -> (Vec<Violation>, BTreeSet<String>) {
     let verdict = judge_without_object(experiment.clone(), request, inventory, policies, now);
-    let applied = applied_policies(&verdict, request, inventory, policies, now);
-    (verdict.violations, applied)
+    (verdict.violations, verdict.policies)
 }
 
 /// Judges an experiment that has no chaos object.
@@ -77,13 +53,16 @@ pub(crate) fn judge_without_object(
     let inventory = &*policies.isolate(inventory);
     let blast = blast::measure(&experiment, inventory);
     let case = PolicyCase { request, experiment: &experiment, blast: &blast, inventory, now };
-    let verdict = Verdict::of(request, policy::evaluate(policies, &case));
-    let mut warnings: Vec<String> = explain::exemption_warnings(&verdict).collect();
+    let evaluation = Evaluation::of(policies, &case);
+    let verdict = Verdict::of(request, evaluation.violations).by(Guard::Chaos);
+    let mut warnings: Vec<Advice> =
+        explain::exemption_warnings(&verdict).map(Advice::from).collect();
     if verdict.decision != Decision::Deny {
         warnings.extend(policy::caveats(&case, policies, &verdict.violations));
     }
     Verdict {
         warnings,
+        policies: evaluation.policies,
         headline: explain::headline(&experiment, &blast, inventory),
         assessment: Some(Box::new(Assessment { experiment, blast })),
         ..verdict

@@ -2,14 +2,15 @@
 
 use super::controller::sender_pod;
 use super::undeclared::is_member;
-use super::{JudgeContext, Verdict};
+use super::{JudgeContext, Pass, Verdict};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::object::Object;
 use crate::chaos::run_job::RUN_UID_LABEL;
 use crate::chaos::{self, Effect, Experiment};
 use crate::guard::blast;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
-pub(super) const ALREADY_DOWN: &str = "the member is already down";
+pub(super) const ALREADY_DOWN: Pass = Pass::harmless("the member is already down");
 
 impl JudgeContext<'_> {
     /// Allows the removal of a member that is down. Forcing it still gets its warning, because a
@@ -17,18 +18,18 @@ impl JudgeContext<'_> {
     pub(super) fn pass_repair(self) -> Verdict {
         let warnings = chaos::force_note(self.request.grace).as_ref().map(super::explain::note);
         Verdict {
-            warnings: Vec::from_iter(warnings),
+            warnings: Vec::from_iter(warnings.map(Advice::from)),
             ..Verdict::passed(self.request, ALREADY_DOWN)
         }
     }
 
     /// Returns why a removal is not judged, if it is not.
-    pub(super) fn unjudged_removal(self) -> Option<&'static str> {
+    pub(super) fn unjudged_removal(self) -> Option<Pass> {
         let Self { request, inventory, policies, .. } = self;
         if chaos::is_autoscaler(&request.user, inventory.referenced_objects())
             && !policies.judges_autoscaler(request, inventory)
         {
-            return Some("the cluster's own housekeeping");
+            return Some(super::request_class::HOUSEKEEPING);
         }
         let id = inventory.find_pod(&request.target.namespace, &request.target.name)?;
         let pod = is_member(id, inventory).then(|| inventory.pod(id))?;
@@ -46,7 +47,7 @@ impl JudgeContext<'_> {
                         == Some((&pod.namespace, &pod.service_account))
             }
         };
-        is_own.then_some("the member removes its own pod")
+        is_own.then_some(Pass::not_checked("the member removes its own pod"))
     }
 
     /// Whether the sender is a pod of a workload that is declared as chaos, such as chaoskube.
@@ -107,8 +108,12 @@ impl JudgeContext<'_> {
         let target = &self.request.target;
         let pod = inventory.find_pod(&target.namespace, &target.name);
         if let Some(error) = pod.and_then(|pod| inventory.list_error_of(inventory.pod(pod).group)) {
-            let warning = format!("only the pods were judged; see `firebreak doctor`: {error}");
-            verdict.warnings.push(super::explain::truncate(&warning));
+            let doctor = command!("firebreak doctor");
+            verdict.warnings.push(advice![
+                "only the pods were judged; see ",
+                doctor,
+                format!(": {error}")
+            ]);
         }
         verdict
     }

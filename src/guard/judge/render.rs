@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 
 use super::explain::IMPACT_START;
 use super::{Decision, ImpactSummary, Suggestion, Verdict};
+use crate::base::advice::{Advice, Command, Destination, advice, command};
 use crate::guard::policy::DRAINS_LIMIT;
 use crate::guard::policy::UPDATES_LIMIT;
 use crate::guard::policy::{COMPILATION, EVERY_LIMIT, Enforcement, Reason, Violation};
@@ -17,6 +18,8 @@ const MAX_LISTED_IMPACTS: usize = 12;
 
 /// Number of examples that stand for a longer list.
 const EXAMPLES: usize = 3;
+/// The API server may cut a longer warning off.
+const MAX_WARNING_BYTES: usize = 255;
 
 /// A violation, and every policy under which it is the same.
 pub(crate) struct MergedViolation<'v> {
@@ -29,8 +32,7 @@ pub(crate) fn merge_violations<'v>(
     violations: impl Iterator<Item = &'v Violation>,
 ) -> Vec<MergedViolation<'v>> {
     let key = |it: &'v Violation| {
-        let text = [&it.limit, &it.message, &it.field, &it.remedy];
-        (it.reason_name(), it.enforcement, text)
+        (it.reason_name(), it.enforcement, [&it.limit, &it.message, &it.field], &it.remedy)
     };
     let mut positions = BTreeMap::new();
     let mut merged: Vec<MergedViolation<'v>> = Vec::new();
@@ -68,11 +70,12 @@ impl MergedViolation<'_> {
     }
 
     /// Returns the field to change and the remedy, if it has either.
-    fn advice(&self) -> Option<String> {
+    fn advice(&self, destination: &Destination) -> Option<String> {
         let Violation { field, message, remedy, .. } = self.violation;
+        let remedy = remedy.text(destination);
         match (message.starts_with(field), remedy.is_empty()) {
             (true, true) => None,
-            (true, false) => Some(remedy.clone()),
+            (true, false) => Some(remedy),
             (false, true) => Some(format!("at {field}")),
             (false, false) => Some(format!("at {field}: {remedy}")),
         }
@@ -107,7 +110,7 @@ fn paragraphs<'m, 'v>(all: &'m [MergedViolation<'v>]) -> Vec<Vec<&'m MergedViola
 }
 
 /// Returns the lines that count the violations of one limit and give examples, with as many remedies as they can show.
-fn summarize(alike: &[&MergedViolation<'_>]) -> Vec<String> {
+fn summarize(alike: &[&MergedViolation<'_>], destination: &Destination) -> Vec<String> {
     let groups: BTreeSet<_> = alike.iter().filter_map(|merged| merged.violation.group).collect();
     let extent = if groups.len() == alike.len() {
         format!("for {} workloads", groups.len())
@@ -116,7 +119,7 @@ fn summarize(alike: &[&MergedViolation<'_>]) -> Vec<String> {
     };
     let mut by_advice: Vec<(Option<String>, Vec<&str>)> = Vec::new();
     for merged in alike {
-        let advice = merged.advice();
+        let advice = merged.advice(destination);
         let message = merged.violation.message.as_str();
         match by_advice.iter_mut().find(|(known, _)| *known == advice) {
             Some((_, messages)) => messages.push(message),
@@ -138,11 +141,17 @@ fn summarize(alike: &[&MergedViolation<'_>]) -> Vec<String> {
 }
 
 /// Writes violations after a column of `width` for their reasons. Those with the same remedy stand together, above it.
-fn write_violations(text: &mut String, all: &[MergedViolation<'_>], width: usize) {
+fn write_violations(
+    text: &mut String,
+    all: &[MergedViolation<'_>],
+    width: usize,
+    destination: &Destination,
+) {
     let mut by_remedy: Vec<(Option<String>, Vec<Vec<&MergedViolation<'_>>>)> = Vec::new();
     for paragraph in paragraphs(all) {
         // A summary has its remedies among its examples.
-        let remedy = if let [only] = paragraph.as_slice() { only.advice() } else { None };
+        let remedy =
+            if let [only] = paragraph.as_slice() { only.advice(destination) } else { None };
         match by_remedy.iter_mut().find(|(known, _)| known.is_some() && *known == remedy) {
             Some((_, alike)) => alike.push(paragraph),
             None => by_remedy.push((remedy, vec![paragraph])),
@@ -154,7 +163,7 @@ fn write_violations(text: &mut String, all: &[MergedViolation<'_>], width: usize
             let Some(first) = paragraph.first() else { continue };
             let body = match paragraph.len() {
                 1 => first.violation.message.clone(),
-                _ => summarize(paragraph).join("\n"),
+                _ => summarize(paragraph, destination).join("\n"),
             };
             let reason = first.violation.reason_name();
             let _ = writeln!(
@@ -184,25 +193,28 @@ fn wording(warning: &str) -> Vec<&str> {
     words(warning).filter(|word| word.chars().all(char::is_alphabetic)).collect()
 }
 
-/// The command that prints an Exemption for an object that the webhook denies.
-pub(crate) const EXEMPT_IN_CLUSTER: &str = "firebreak exempt FILE --for 2h --reason TEXT --context";
+/// Returns the command that prints an Exemption for an object that the webhook denies.
+pub(crate) fn exempt_in_cluster() -> Command {
+    command!("firebreak exempt FILE --for 2h --reason TEXT --context")
+}
 
 impl Verdict {
     /// Renders the verdict as human-readable text: the worst case, followed by the violations.
     #[must_use]
     pub fn explain(&self) -> String {
-        self.explain_with(EXEMPT_IN_CLUSTER)
+        self.explain_with(&exempt_in_cluster(), Destination::CURRENT)
     }
 
-    /// Like [`Self::explain`], with another command that prints an Exemption.
-    pub(crate) fn explain_with(&self, exempt: &str) -> String {
-        let outcome = match self.decision {
-            _ if self.would_be_denied() => "allowed, but a policy in Audit mode would deny it",
-            Decision::Allow => "allowed",
-            Decision::Warn => "allowed, with warnings",
-            Decision::Deny => "denied",
+    /// Like [`Self::explain`], with another command that prints an Exemption, and for another cluster.
+    pub(crate) fn explain_with(&self, exempt: &Command, destination: &Destination) -> String {
+        let outcome = match (self.decision, &self.gap) {
+            (Decision::Deny, _) => "is denied",
+            (_, Some(gap)) => gap.label(),
+            _ if self.would_be_denied() => "is allowed, but a policy in Audit mode would deny it",
+            (Decision::Allow, None) => "is allowed",
+            (Decision::Warn, None) => "is allowed, with warnings",
         };
-        let mut text = format!("{} is {outcome}\n", self.subject);
+        let mut text = format!("{} {outcome}\n", self.subject);
         for line in self.short_headline() {
             let _ = writeln!(text, "  {}", line.sentence);
             if !line.witness.is_empty() {
@@ -213,10 +225,11 @@ impl Verdict {
         let widths = shown.iter().map(|it| it.violation.reason_name().len());
         if let Some(width) = widths.max() {
             text.push('\n');
-            write_violations(&mut text, &shown, width);
+            write_violations(&mut text, &shown, width, destination);
         }
         let suggestion = self.suggestion.as_ref().map(Suggestion::sentence);
-        let advice: Vec<String> = suggestion.into_iter().chain(self.exception(exempt)).collect();
+        let exception = self.exception(exempt).map(|step| step.text(destination));
+        let advice: Vec<String> = suggestion.into_iter().chain(exception).collect();
         if !advice.is_empty() {
             let _ = writeln!(text, "\n  {}", advice.join("\n  "));
         }
@@ -246,14 +259,18 @@ impl Verdict {
     }
 
     /// Returns the warnings for a reader. One stands for many that differ only in their names and numbers.
-    pub(crate) fn short_warnings(&self) -> Vec<String> {
+    pub(crate) fn short_warnings(&self, destination: &Destination) -> Vec<String> {
+        let shown = self.warnings.iter().filter(|warning| !self.is_remedy(warning));
+        let warnings: Vec<String> = shown.map(|warning| warning.sentence(destination)).collect();
+
         let mut counts = BTreeMap::<Vec<&str>, usize>::new();
-        for warning in &self.warnings {
+        for warning in &warnings {
             *counts.entry(wording(warning)).or_default() += 1;
         }
+
         let mut lines = Vec::new();
         let mut summarized = BTreeSet::new();
-        for warning in self.warnings.iter().filter(|warning| !self.is_remedy(warning)) {
+        for warning in &warnings {
             let key = wording(warning);
             let count = counts.get(&key).copied().unwrap_or_default();
             if count <= MAX_LISTED {
@@ -265,17 +282,41 @@ impl Verdict {
         lines
     }
 
+    /// Returns the warnings as kubectl shows them.
+    #[must_use]
+    pub fn warning_lines(&self) -> Vec<String> {
+        let line = |warning: &Advice| warning.warning(MAX_WARNING_BYTES).replace(['\n', '\r'], " ");
+        self.warnings.iter().map(line).collect()
+    }
+
     /// Whether a warning only repeats a remedy, for a client that shows nothing but warnings.
-    fn is_remedy(&self, warning: &str) -> bool {
-        let of_updates =
+    fn is_remedy(&self, warning: &Advice) -> bool {
+        let mut of_updates =
             self.violations.iter().filter(|violation| violation.limit == UPDATES_LIMIT);
-        of_updates
-            .filter_map(|violation| violation.remedy.lines().next())
-            .any(|line| warning.starts_with(line))
+        of_updates.any(|violation| violation.remedy.gist() == warning.gist())
+    }
+
+    /// Returns all that its denial advises about these violations, each step once.
+    pub(crate) fn remedy<'v>(&self, violations: impl IntoIterator<Item = &'v Violation>) -> Advice {
+        let mut steps: Vec<Advice> = Vec::new();
+        for Violation { field, remedy, .. } in violations {
+            let step = if field.is_empty() || remedy.is_empty() {
+                remedy.clone()
+            } else {
+                advice![format!("at {field}: "), remedy]
+            };
+            if !steps.contains(&step) {
+                steps.push(step);
+            }
+        }
+
+        steps.extend(self.suggestion.as_ref().map(|suggestion| suggestion.sentence().into()));
+        steps.extend(self.exception(&exempt_in_cluster()));
+        Advice::lines(steps)
     }
 
     /// Says how to get an exception to a denial, or that there is none.
-    fn exception(&self, command: &str) -> Option<String> {
+    fn exception(&self, command: &Command) -> Option<Advice> {
         let denials: Vec<&Violation> = self.enforced(Enforcement::Deny).collect();
         let first = denials.first()?;
         // The exception to a removal is the override, which its remedy explains.
@@ -288,7 +329,8 @@ impl Verdict {
             // An invalid policy needs a fix and a transient failure needs a retry, not an exception.
             let is_obvious =
                 fixed.reason == Reason::PolicyInvalid || Reason::TRANSIENT.contains(&fixed.reason);
-            return (!is_obvious).then(|| format!("no Exemption can lift {}", fixed.reason_name()));
+            return (!is_obvious)
+                .then(|| format!("no Exemption can lift {}", fixed.reason_name()).into());
         }
         // The way on from a taint is a drain, which its remedy explains.
         if self.subject.kind == "Node" && first.limit == DRAINS_LIMIT {
@@ -299,12 +341,16 @@ impl Verdict {
             return None;
         }
         if self.subject.kind == "ExperimentSuite" {
-            return Some("for an exception, apply the suite and run `firebreak exempt` on the database's SanctionedExperiment".to_owned());
+            return Some(advice![
+                "for an exception, apply the suite and run ",
+                command.clone(),
+                " on the database's SanctionedExperiment"
+            ]);
         }
         // Taints, and the pods of controllers, have no file.
         let has_manifest = !["Node", "Pod"].contains(&self.subject.kind.as_str());
         if has_manifest {
-            return Some(format!("for an exception, `{command}` prints an Exemption"));
+            return Some(advice!["for an exception, ", command.clone(), " prints an Exemption"]);
         }
         let mut reasons: Vec<&str> = denials.iter().map(|it| it.reason_name()).collect();
         reasons.dedup();
@@ -314,10 +360,13 @@ impl Verdict {
         } else {
             "these policies".to_owned()
         };
-        Some(format!(
-            "for an exception, create an Exemption from {policies} that permits {}",
-            reasons.join(", ")
-        ))
+        Some(
+            format!(
+                "for an exception, create an Exemption from {policies} that permits {}",
+                reasons.join(", ")
+            )
+            .into(),
+        )
     }
 }
 

@@ -5,6 +5,7 @@
 //! inject again or never recover. They pass before any lookup, and so do all deletions of chaos
 //! objects.
 
+use super::Pass;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
@@ -13,8 +14,8 @@ use crate::chaos::{self, Accounts, ControllerTrust, Recognition, Unreadable};
 /// Classification of a request.
 #[derive(Debug, Clone, PartialEq)]
 pub enum RequestClass<'a> {
-    /// The request injects nothing. The string is the reason, which reports use as a key.
-    Pass(&'static str),
+    /// The request injects nothing, or its sender is trusted.
+    Pass(Pass),
     /// The request may inject the faults that this object describes.
     Injection(&'a Object),
     /// The request writes this policy or exemption.
@@ -44,13 +45,13 @@ pub(super) fn classify<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> 
         Operation::Create => classify_create(request, trust),
         Operation::Update => classify_update(request, trust),
         Operation::Delete => classify_delete(request, trust),
-        Operation::Connect => RequestClass::Pass("a connection"),
+        Operation::Connect => RequestClass::Pass(Pass::not_checked("a connection")),
     }
 }
 
 fn classify_create<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> RequestClass<'r> {
     let Some(object) = &request.object else {
-        return RequestClass::Pass("no object");
+        return RequestClass::Pass(Pass::not_checked("no object"));
     };
     if request.subresource == "eviction" {
         // The API server checks evictions against PodDisruptionBudgets, but those do not know which
@@ -58,7 +59,7 @@ fn classify_create<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
         return classify_pod_removal(request, object, trust);
     }
     if !request.subresource.is_empty() {
-        return RequestClass::Pass("a subresource");
+        return RequestClass::Pass(Pass::not_checked("a subresource"));
     }
     if is_policy_or_exemption(object) {
         return RequestClass::Rule(object);
@@ -77,10 +78,10 @@ fn classify_create<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
 
 fn classify_update<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> RequestClass<'r> {
     let (Some(new), Some(old)) = (&request.object, &request.old_object) else {
-        return RequestClass::Pass("no object");
+        return RequestClass::Pass(Pass::not_checked("no object"));
     };
     if !request.subresource.is_empty() {
-        return RequestClass::Pass("a subresource");
+        return RequestClass::Pass(Pass::not_checked("a subresource"));
     }
     if is_controller_write(&request.user, old, new, trust) {
         return RequestClass::Pass(CONTROLLER_WRITE);
@@ -88,14 +89,14 @@ fn classify_update<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
     // A finalizer can delay the deletion for a long time, and spec changes still take effect until
     // then.
     if new.is_terminating() && !differs(old, new, "spec") {
-        return RequestClass::Pass("it is being deleted");
+        return RequestClass::Pass(Pass::harmless("it is being deleted"));
     }
     if is_policy_or_exemption(new) {
         let is_changed = differs(old, new, "spec");
         return if is_changed {
             RequestClass::Rule(new)
         } else {
-            RequestClass::Pass("its spec is unchanged")
+            RequestClass::Pass(Pass::harmless("its spec is unchanged"))
         };
     }
     if let Some(problem) = chaos::forged_change(old, new) {
@@ -103,9 +104,9 @@ fn classify_update<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
     }
     if chaos::stops(old, new) {
         return RequestClass::Pass(if chaos::acts_through_others(new) {
-            "it ends the workflow, not the chaos that it has applied"
+            Pass::harmless("it ends the workflow, not the chaos that it has applied")
         } else {
-            "it stops an experiment"
+            Pass::harmless("it stops an experiment")
         });
     }
     if is_operator_write(request, new, trust) {
@@ -114,21 +115,24 @@ fn classify_update<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> Requ
     let by_change = chaos::acts_by_change(new);
     if chaos::is_system_account(&request.user) && (by_change || chaos::is_workload(new)) {
         // A controller applies what was already judged, and must be able to revert it.
-        return RequestClass::Pass("the cluster's own housekeeping");
+        return RequestClass::Pass(HOUSEKEEPING);
     }
     if by_change {
         return RequestClass::Change { old, new };
     }
     if chaos::only_suspends(old, new) {
-        return RequestClass::Pass("it starts nothing any more");
+        return RequestClass::Pass(Pass::harmless("it starts nothing any more"));
     }
     if differs(old, new, "spec") || chaos::arms(old, new) && !changes_nothing(old, new) {
         return RequestClass::Injection(new);
     }
-    RequestClass::Pass("nothing in it injects")
+    RequestClass::Pass(INJECTS_NOTHING)
 }
 
-const CONTROLLER_WRITE: &str = "the tool's own bookkeeping";
+const CONTROLLER_WRITE: Pass = Pass::harmless("the tool's own bookkeeping");
+const DELETION: &str = "a deletion";
+pub(super) const HOUSEKEEPING: Pass = Pass::not_checked("the cluster's own housekeeping");
+pub(super) const INJECTS_NOTHING: Pass = Pass::harmless("nothing in it injects");
 
 /// Returns true if a chaos tool's controller makes one of its routine updates. Any other change by
 /// its ServiceAccount is judged normally, because user-created pods may run as that ServiceAccount.
@@ -152,16 +156,21 @@ fn is_policy_or_exemption(object: &Object) -> bool {
 
 fn classify_delete<'r>(request: &'r Request, trust: ControllerTrust<'_>) -> RequestClass<'r> {
     let Some(object) = &request.old_object else {
-        return RequestClass::Pass("a deletion");
+        return RequestClass::Pass(Pass::not_checked(DELETION));
     };
     if chaos::acts_through_others(object) {
-        return RequestClass::Pass("a deletion, which does not end the chaos that it has applied");
+        return RequestClass::Pass(Pass::harmless(
+            "a deletion, which does not end the chaos that it has applied",
+        ));
+    }
+    if chaos::is_tool_object(object) {
+        return RequestClass::Pass(Pass::harmless(DELETION));
     }
     if !request.subresource.is_empty() || !object.is("", "Pod") {
-        return RequestClass::Pass("a deletion");
+        return RequestClass::Pass(Pass::not_checked(DELETION));
     }
     if object.is_terminating() {
-        return RequestClass::Pass("it is being deleted");
+        return RequestClass::Pass(Pass::harmless("it is being deleted"));
     }
     classify_pod_removal(request, object, trust)
 }
@@ -174,7 +183,7 @@ fn classify_pod_removal<'a>(
     trust: ControllerTrust<'_>,
 ) -> RequestClass<'a> {
     if chaos::is_system_account(&request.user) {
-        return RequestClass::Pass("the cluster's own housekeeping");
+        return RequestClass::Pass(HOUSEKEEPING);
     }
     classify_judged_removal(&request.user, object, trust)
 }
@@ -186,7 +195,7 @@ pub(super) fn classify_judged_removal<'a>(
     trust: ControllerTrust<'_>,
 ) -> RequestClass<'a> {
     if trust.is_tool(user) {
-        return RequestClass::Pass("the cluster's own housekeeping");
+        return RequestClass::Pass(HOUSEKEEPING);
     }
     if trust.is_operator(user) {
         return RequestClass::Pass(OPERATOR_WRITE);
@@ -194,7 +203,7 @@ pub(super) fn classify_judged_removal<'a>(
     RequestClass::Removal(object)
 }
 
-const OPERATOR_WRITE: &str = "a database operator's own work";
+const OPERATOR_WRITE: Pass = Pass::not_checked("a database operator's own work");
 
 /// Returns true if a database operator writes a workload.
 fn is_operator_write(request: &Request, object: &Object, trust: ControllerTrust<'_>) -> bool {
@@ -205,6 +214,12 @@ fn is_operator_write(request: &Request, object: &Object, trust: ControllerTrust<
 fn changes_nothing(old: &Object, new: &Object) -> bool {
     let is_same = |key: &&str| old.at(&["metadata", key]) == new.at(&["metadata", key]);
     !differs(old, new, "status") && ["annotations", "finalizers", "labels"].iter().all(is_same)
+}
+
+/// Whether a request is an update of an object's spec.
+pub(super) fn changes_spec(request: &Request) -> bool {
+    let versions = request.old_object.as_ref().zip(request.object.as_ref());
+    versions.is_some_and(|(old, new)| differs(old, new, "spec"))
 }
 
 fn differs(old: &Object, new: &Object, key: &str) -> bool {
@@ -330,7 +345,7 @@ mod tests {
         let same = update(&open);
         let other = update(&closed);
         let class_of = |request| classify_request(request, Accounts::BUILT_IN);
-        assert_eq!(class_of(&same), RequestClass::Pass("it is being deleted"));
+        assert_eq!(class_of(&same), RequestClass::Pass(Pass::harmless("it is being deleted")));
         assert!(matches!(class_of(&other), RequestClass::Injection(_)));
     }
 
@@ -346,7 +361,11 @@ mod tests {
                 subresource: subresource.to_owned(),
                 ..Request::create(object, User::named("jane"))
             };
-            assert_eq!(classify_request(&request, Accounts::BUILT_IN), RequestClass::Pass(reason));
+            let class = classify_request(&request, Accounts::BUILT_IN);
+            assert!(
+                matches!(class, RequestClass::Pass(pass) if pass.reason == reason),
+                "{class:?}"
+            );
         }
     }
 }

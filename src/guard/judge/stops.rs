@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use super::request_class::{RequestClass, classify};
 use super::{JudgeContext, Verdict, controller, parse, policy_independent};
+use crate::base::advice::{advice, command};
 use crate::base::object::{Object, ObjectRef, group_version};
 use crate::chaos::{self, Experiment, POLICY_LABELS, PodRules, STOP_LABEL, Tool, Unreadable};
 use crate::guard::blast;
@@ -98,10 +99,10 @@ impl JudgeContext<'_> {
     /// a ChaosEngine that has been stopped.
     pub(super) fn apply_stops(self, verdict: &mut Verdict) {
         let (message, remedy) = if let Some(stop) = self.covering_stop(verdict) {
-            let remedy = format!("retry after `firebreak resume --stop {}`", stop.name);
+            let remedy = advice!["retry after ", command!("firebreak resume --stop {}", stop.name)];
             (format!("chaos is stopped by {stop}"), remedy)
         } else if let Some(engine) = controller::stopped_engine(self.request, self.inventory) {
-            let remedy = "restart the engine, so that it is judged again".to_owned();
+            let remedy = "restart the engine, so that it is judged again".into();
             (format!("{engine} has been stopped, so it may not remove pods"), remedy)
         } else {
             return;

@@ -91,7 +91,7 @@ impl Trial<'_> {
         // CEL rules read the object from the request.
         let request = Request { object: Some(changed), ..self.context.request.clone() };
         let context = JudgeContext { request: &request, ..self.context };
-        let (_, mut violations) = context.violations(&experiment);
+        let mut violations = context.evaluate(&experiment).1.violations;
         violations.retain(is_denying);
         Some(violations)
     }

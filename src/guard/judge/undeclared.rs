@@ -3,6 +3,7 @@
 
 use super::network_policy::{blocked_by, is_isolation};
 use super::{JudgeContext, Verdict};
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::chaos::{self, Experiment};
 use crate::guard::blast;
@@ -49,7 +50,7 @@ impl JudgeContext<'_> {
         let warned = findings.iter().filter(|it| it.enforcement == Enforcement::Warn);
         let warned = super::merge_violations(warned);
         let summaries = warned.iter().map(super::render::MergedViolation::summary);
-        verdict.warnings.extend(summaries);
+        verdict.warnings.extend(summaries.map(Advice::from));
         let mut violations = std::mem::take(&mut verdict.violations);
         violations.extend(findings);
         verdict.set_violations(violations);

@@ -3,7 +3,9 @@
 use std::collections::BTreeSet;
 use std::fmt;
 
+use super::basis::{Gap, Guard, Pass};
 use super::suggest::Suggestion;
+use crate::base::advice::Advice;
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
 use crate::chaos::Experiment;
@@ -79,21 +81,53 @@ pub struct Verdict {
     /// All violations, including those that an exemption lifts.
     pub violations: Vec<Violation>,
     /// Warnings for the user, one sentence each.
-    pub warnings: Vec<String>,
+    pub warnings: Vec<Advice>,
     /// A verified change with which the request would be allowed.
     pub suggestion: Option<Suggestion>,
     /// The experiment and its blast radius, if there was anything to measure.
     pub assessment: Option<Box<Assessment>>,
-    /// The reason that the request was passed without being judged, if it was. Do not reword
-    /// these: they are keys in JSON reports, and policy tests match them.
-    pub passed: Option<&'static str>,
+    /// Why no guard had to ask a policy, if that is so.
+    pub passed: Option<Pass>,
+    /// The guards that gave it. Empty if the request was passed.
+    pub guards: BTreeSet<Guard>,
+    /// The names of the policies that protect its target, whether or not it violates them.
+    pub policies: BTreeSet<String>,
+    /// What was not checked. Only a preview has gaps, because the webhook knows the cluster.
+    pub(crate) gap: Option<Gap>,
 }
 
 impl Verdict {
     /// Returns the verdict for a request that is passed without being judged.
     #[must_use]
-    pub fn passed(request: &Request, reason: &'static str) -> Self {
-        Self { passed: Some(reason), ..Self::of(request, Vec::new()) }
+    pub fn passed(request: &Request, pass: Pass) -> Self {
+        Self { passed: Some(pass), ..Self::of(request, Vec::new()) }
+    }
+
+    /// Names the guard that gave it.
+    #[must_use]
+    pub(crate) fn by(mut self, guard: Guard) -> Self {
+        self.guards.insert(guard);
+        self
+    }
+
+    /// Whether this guard gave it, alone or with others.
+    pub(crate) fn is_by(&self, guard: Guard) -> bool {
+        self.guards.contains(&guard)
+    }
+
+    /// Whether limits were left out because no cluster was given.
+    pub(crate) fn lacks_pods(&self) -> bool {
+        self.gap.as_ref().is_some_and(Gap::lacks_pods)
+    }
+
+    /// Returns why no run of a SanctionedExperiment could be judged in full.
+    pub(crate) fn no_run(&self) -> Option<&str> {
+        match self.gap.as_ref()? {
+            Gap::TargetNotInFiles(cause) | Gap::NoRun(cause) => Some(cause),
+            Gap::PodsNotInFiles | Gap::Obstacle(_) | Gap::MatchesNoPods | Gap::UnknownTool(_) => {
+                None
+            }
+        }
     }
 
     /// Returns the verdict that results from these violations.
@@ -101,6 +135,7 @@ impl Verdict {
     pub(crate) fn of(request: &Request, violations: Vec<Violation>) -> Self {
         Self {
             decision: decide(&violations),
+            policies: policy_names(&violations).collect(),
             subject: request.target.clone(),
             headline: Vec::new(),
             violations,
@@ -108,12 +143,15 @@ impl Verdict {
             suggestion: None,
             assessment: None,
             passed: None,
+            guards: BTreeSet::new(),
+            gap: None,
         }
     }
 
     /// Replaces the violations and recomputes the decision.
     pub(crate) fn set_violations(&mut self, violations: Vec<Violation>) {
         self.decision = decide(&violations);
+        self.policies.extend(policy_names(&violations));
         self.violations = violations;
     }
 
@@ -141,6 +179,12 @@ impl Verdict {
     pub(crate) fn would_be_denied(&self) -> bool {
         self.decision != Decision::Deny && self.audited_denials().next().is_some()
     }
+}
+
+/// A policy that is violated protects the target. Some violations need no policy.
+fn policy_names(violations: &[Violation]) -> impl Iterator<Item = String> {
+    let named = violations.iter().filter(|violation| !violation.policy.is_empty());
+    named.map(|violation| violation.policy.clone())
 }
 
 fn decide(violations: &[Violation]) -> Decision {

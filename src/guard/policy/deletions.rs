@@ -7,6 +7,7 @@ use serde_json::Value;
 
 use super::{Enforcement, Policy, PolicySet, Violation};
 use crate::api::policy::deletions::DeletionsSpec;
+use crate::base::advice::advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::User;
 use crate::model::assessment::DEFAULT_BACKUP_MAX_AGE;
@@ -91,7 +92,7 @@ impl PolicySet {
             {
                 let hint = exemption.approval_hint();
                 violation.remedy =
-                    format!("Exemption {} does not apply yet: {hint}", exemption.name);
+                    advice![format!("Exemption {} does not apply yet: ", exemption.name), hint];
             } else {
                 violation.exempted_by = Some(exemption.name.clone());
                 return;

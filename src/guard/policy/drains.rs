@@ -6,12 +6,13 @@ use super::{
 };
 use crate::api::policy::Strictness;
 use crate::api::reason_traits::Resolution;
+use crate::base::advice::{Advice, Command, advice, command};
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
-use crate::base::shell::shell_quote;
 use crate::chaos::is_autoscaler;
 use crate::model::assessment::{Assessment, Outage};
 use crate::model::inventory::{Inventory, PodId};
+use crate::operators::Promotion;
 
 /// Returns what can end a violation by an eviction or a pod deletion.
 fn resolution(violation: &Violation, inventory: &Inventory) -> Resolution {
@@ -81,7 +82,7 @@ pub(super) fn resolve(
             Maintenance::of(policies, case)
                 .is_some_and(|removal| removal.is_waived_when_stuck(violations, holding.is_some()))
         };
-    let remedy = step.unwrap_or_else(|| stuck_remedy(is_waived, is_eviction).to_owned());
+    let remedy = step.unwrap_or_else(|| stuck_remedy(is_waived, is_eviction).into());
     for violation in violations.iter_mut().filter(|found| {
         is_unread && !found.is_about_deletion()
             || resolution(found, case.inventory) != Resolution::OwnRemedy
@@ -95,8 +96,8 @@ pub(super) fn resolve(
 }
 
 /// Returns the command that empties a node one member at a time.
-pub(crate) fn drain_command(node: &str) -> String {
-    format!("kubectl drain {} --ignore-daemonsets --delete-emptydir-data", shell_quote(node))
+pub(crate) fn drain_command(node: &str) -> Command {
+    command!("kubectl drain {} --ignore-daemonsets --delete-emptydir-data", node)
 }
 
 /// Lifts what an override covers of a taint that was judged as maintenance, and ends the rest with one way on.
@@ -115,9 +116,9 @@ fn resolve_taint(policies: &PolicySet, case: &PolicyCase<'_>, violations: &mut [
     };
     // Violations of several policies are shown once if their remedies are the same.
     for violation in open.into_iter().filter(|violation| violation.message == last) {
-        violation.remedy = format!(
-            "the taint evicts all pods at once, so drain the node first, and then retry\n  {}",
-            drain_command(&request.target.name)
+        violation.remedy = Advice::run(
+            "the taint evicts all pods at once, so drain the node first, and then retry",
+            drain_command(&request.target.name),
         );
     }
 }
@@ -152,7 +153,7 @@ fn next_step(
     id: PodId,
     violations: &[Violation],
     is_unread: bool,
-) -> Option<String> {
+) -> Option<Advice> {
     let inventory = case.inventory;
     let pod = inventory.pod(id);
     let group = inventory.group(pod.group);
@@ -163,23 +164,17 @@ fn next_step(
     let mut concurrent = case.blast.concurrent.iter();
     if let Some(other) = concurrent.find(|other| awaits_chaos && other.group == pod.group) {
         let object = &inventory.active().get(other.active)?.experiment.object;
-        return Some(format!("retry after {object} has ended"));
+        return Some(format!("retry after {object} has ended").into());
     }
     let assessment = Assessment::of(inventory, group, case.now)?;
     let health = assessment.health();
     if health.lacks_members() {
         let down = group.members.iter().filter(|member| !health.is_up(**member));
         let causes = down.map(|member| describe_absence(*member, inventory));
-        return Some(
-            ["retry when the other members are healthy".to_owned()]
-                .into_iter()
-                .chain(causes)
-                .collect::<Vec<_>>()
-                .join("; "),
-        );
+        return Some(causes.fold("retry when the other members are healthy".into(), Advice::and));
     }
     if database.paused {
-        return Some("resume the database first, then retry".to_owned());
+        return Some("resume the database first, then retry".into());
     }
     // A proxy without a node may be waiting for this very drain to end.
     let lacks_proxy = || {
@@ -189,7 +184,7 @@ fn next_step(
     let is_unhealthy = || health.complaint().is_some() && group.size > 1 && !lacks_proxy();
     let is_settled = is_maintenance && assessment.instability().is_none();
     if !is_unread && !is_settled && (assessment.operation().is_some() || is_unhealthy()) {
-        return Some("retry when the database is healthy and idle".to_owned());
+        return Some("retry when the database is healthy and idle".into());
     }
     let removed = [id];
     let outlook = assessment.without(&removed);
@@ -198,22 +193,25 @@ fn next_step(
     // Without a spare member, the former primary could not go either.
     let has_spare = outlook.outage() != Some(Outage::NoQuorum);
     (violations.iter().any(helps) && (has_spare || !is_maintenance)).then(|| {
-        let warning = assessment.switchover_warning().map(|warning| format!("; but {warning}"));
-        format!(
-            "switch over from {} to another member first, then retry\n  {}\nthe database's owner or an administrator can do that{}",
-            pod.name,
-            health.switchover(successor), warning.unwrap_or_default()
-        )
+        let purpose = format!("switch over from {} to another member first, then retry", pod.name);
+        let step = match health.switchover(successor) {
+            Promotion::Command(command) => Advice::run(purpose, command),
+            Promotion::ByHand(instruction) => Advice::from(purpose).next(instruction),
+        };
+        let warning = assessment.switchover_warning().map(|warning| format!("but {warning}"));
+        step.next("the database's owner or an administrator can do that")
+            .and(warning.unwrap_or_default())
     })
 }
 
 /// Names a member that is down, and the chaos that keeps it so.
-fn describe_absence(member: PodId, inventory: &Inventory) -> String {
+fn describe_absence(member: PodId, inventory: &Inventory) -> Advice {
     let pod = &inventory.pod(member).name;
     let Some(chaos) = inventory.active().iter().find(|active| active.lives_in(member, inventory))
     else {
-        return format!("{pod} is down");
+        return format!("{pod} is down").into();
     };
     let ObjectRef { kind, namespace, name, .. } = &chaos.experiment.object;
-    format!("{pod} is down under chaos, which `firebreak stop {kind}/{namespace}/{name}` ends")
+    let stop = command!("firebreak stop {}/{}/{}", kind, namespace, name);
+    advice![format!("{pod} is down under chaos, which "), stop, " ends"]
 }

@@ -12,6 +12,7 @@ use crate::api::policy::GROUP;
 use crate::api::policy::exemption::ExemptionScope;
 use crate::api::policy::exemption::ExemptionSpec;
 use crate::api::policy::permit;
+use crate::base::advice::{Advice, advice, command};
 use crate::base::identity::{self, APPROVER, AUTHOR};
 use crate::base::object::{Object, ObjectRef, Unreadable};
 use crate::base::request::User;
@@ -173,11 +174,8 @@ impl Exemption {
         copy
     }
 
-    pub(super) fn approval_hint(&self) -> String {
-        format!(
-            "a user other than its author must run `firebreak approve --exemption {}`",
-            self.name
-        )
+    pub(super) fn approval_hint(&self) -> Advice {
+        approval_hint(&self.name)
     }
 
     /// Returns true if the exemption admits a requester although a window of `policy` is closed
@@ -272,19 +270,18 @@ pub(super) fn lift(
             violation.exempted_by = Some(exemption.name.clone());
             return;
         };
-        obstacle = obstacle.or(Some((&exemption.name, explanation.to_owned())));
+        obstacle = obstacle.or(Some((&exemption.name, explanation.into())));
     }
     let hint = match obstacle {
         Some((name, explanation)) => {
-            Some(format!("Exemption {name} does not apply because {explanation}"))
+            Some(advice![format!("Exemption {name} does not apply because "), explanation])
         }
         None => ancestors(case, parent)
-            .find_map(|it| missing_account_hint(violation, exemptions, case, it)),
+            .find_map(|it| missing_account_hint(violation, exemptions, case, it))
+            .map(Advice::from),
     };
     if let Some(hint) = hint {
-        let remedy = std::mem::take(&mut violation.remedy);
-        let all = [remedy, hint].into_iter().filter(|it| !it.is_empty());
-        violation.remedy = all.collect::<Vec<_>>().join("; ");
+        violation.remedy = std::mem::take(&mut violation.remedy).and(hint);
     }
 }
 
@@ -403,6 +400,13 @@ fn validate(object: &Object, spec: &ExemptionSpec) -> Vec<Unreadable> {
     errors
 }
 
+pub(super) fn approval_hint(name: &str) -> Advice {
+    advice![
+        "a user other than its author must run ",
+        command!("firebreak approve --exemption {}", name)
+    ]
+}
+
 #[cfg(test)]
 mod tests {
     use std::time::Duration;
@@ -494,7 +498,7 @@ mod tests {
         let exemption = with("permits", permits.clone());
         let set = PolicySet::compile(&[policy(&limits), object(exemption)]).unwrap();
         let violation = evaluate(&set, &fixture.case()).remove(0);
-        (violation.exempted_by, violation.remedy)
+        (violation.exempted_by, violation.remedy.plain())
     }
 
     #[test]
@@ -516,7 +520,7 @@ mod tests {
             let limits = policy(&json!({"limits": {"maxSharePercent": 25}}));
             let set = PolicySet::compile(&[limits, object(spec)]).unwrap();
             let violation = evaluate(&set, &fixture.case()).remove(0);
-            (violation.exempted_by, violation.remedy)
+            (violation.exempted_by, violation.remedy.plain())
         };
         assert_eq!(evaluate_as(TOOL, &Value::Null).0.as_deref(), Some("drill"));
         // Any user can set the workflow label, including one who uses another tool's
@@ -526,13 +530,13 @@ mod tests {
         assert_eq!(evaluate_as(other, &Value::Null).0, None);
         let (by, remedy) = evaluate_as(TOOL, &json!({"allow": ["group:dba"]}));
         assert_eq!(by, None);
-        assert!(remedy.contains(TOOL), "{remedy}");
+        assert!(remedy.plain().contains(TOOL), "{remedy:?}");
         let both = json!({"allow": ["group:dba", TOOL]});
         assert_eq!(evaluate_as(TOOL, &both).0.as_deref(), Some("drill"));
         // Files have no user.
         assert_eq!(evaluate_as("", &Value::Null).0.as_deref(), Some("drill"));
         let (_, remedy) = evaluate_as("", &json!({"allow": ["group:dba"]}));
-        assert!(!remedy.contains("Exemption"), "{remedy}");
+        assert!(!remedy.plain().contains("Exemption"), "{remedy:?}");
     }
 
     #[test]
@@ -594,7 +598,7 @@ mod tests {
         let set = PolicySet::compile(&[limits, object(exemption()), object(longer)]).unwrap();
         let violation = evaluate(&set, &fixture.case()).remove(0);
         assert_eq!(violation.exempted_by.as_deref(), Some("exercise"));
-        assert!(!violation.remedy.contains("Exemption"), "{}", violation.remedy);
+        assert!(!violation.remedy.plain().contains("Exemption"), "{}", violation.remedy.plain());
     }
 
     #[test]

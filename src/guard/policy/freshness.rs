@@ -4,7 +4,9 @@ use super::Reason;
 use crate::api::common::values::DurationString;
 use crate::api::policy::limits::BackupRule;
 use crate::base::calendar::format_duration;
-use crate::model::assessment::{Archive, Assessment, Problem, Thresholds, format_seconds};
+use crate::model::assessment::{
+    Archive, Assessment, Problem, Thresholds, format_excess, format_seconds,
+};
 use crate::model::inventory::Inventory;
 
 /// A requirement that the backups of a database do not meet, or are not known to meet.
@@ -117,11 +119,11 @@ impl BackupRule {
         let (measured, message) = match database.passed_drill() {
             Ok(Some((_, age))) if age <= limit => return None,
             Ok(Some((_, age))) => {
-                let age = format_seconds(age);
                 let message = format!(
-                    "the last restore drill of {group} passed {age} ago, which exceeds the limit of {permitted}"
+                    "the last restore drill of {group} passed {} ago, which exceeds the limit of {permitted}",
+                    format_excess(age, limit)
                 );
-                (age, message)
+                (format_seconds(age), message)
             }
             Ok(None) if inventory.is_from_manifests() => {
                 let message = unknown("manifests contain no restore history");

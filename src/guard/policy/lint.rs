@@ -5,6 +5,7 @@ use super::spelling::{did_you_mean, nearest};
 use super::{Policy, PolicySet};
 use crate::api::policy::permit;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
 use crate::model::inventory::Inventory;
 
@@ -14,7 +15,7 @@ pub(crate) struct Lint {
     /// Path of the field.
     pub(crate) field: String,
     /// Description of the mistake, which is complete without the field.
-    pub(crate) message: String,
+    pub(crate) message: Advice,
 }
 
 /// Returns the likely mistakes in a policy or exemption. `known` are the policies that an exemption
@@ -52,7 +53,7 @@ fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
     };
     (!PolicySet::built_in().policies().iter().any(is_same)).then(|| Lint {
         field: format!("spec.protects.{field}"),
-        message: format!("policy {} selects {problem}", policy.name),
+        message: format!("policy {} selects {problem}", policy.name).into(),
     })
 }
 
@@ -65,7 +66,7 @@ fn ignored_namespace(policy: &Policy, object: &Object) -> Option<Lint> {
         message: format!(
             "policy {} is cluster-scoped, so its namespace {namespace:?} is ignored; spec.protects.namespaces says where it applies",
             policy.name
-        ),
+        ).into(),
     })
 }
 
@@ -75,16 +76,18 @@ fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint
     let guards = known.iter().flat_map(|set| set.guarding_exemptions());
     let guard = guards.max_by_key(|guard| spec.policies.contains(&guard.name));
     let message = match guard.filter(|_| !exemption.has_second_person) {
-        Some(Policy { name: policy, .. }) if spec.policies.contains(policy) => format!(
-            "Exemption {name} lifts nothing under policy {policy} yet: {}",
+        Some(Policy { name: policy, .. }) if spec.policies.contains(policy) => advice![
+            format!("Exemption {name} lifts nothing under policy {policy} yet: "),
             exemption.approval_hint()
-        ),
-        Some(Policy { name: policy, .. }) => format!(
-            "Exemption {name} lifts nothing yet for the pods that policy {policy} protects: {}",
+        ],
+        Some(Policy { name: policy, .. }) => advice![
+            format!(
+                "Exemption {name} lifts nothing yet for the pods that policy {policy} protects: "
+            ),
             exemption.approval_hint()
-        ),
+        ],
         None if spec.approved_by == super::NOT_APPROVED && !exemption.has_second_person => {
-            format!("Exemption {name} takes effect although it is {}", super::NOT_APPROVED)
+            format!("Exemption {name} takes effect although it is {}", super::NOT_APPROVED).into()
         }
         None => return None,
     };
@@ -101,7 +104,8 @@ fn unknown_policies(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint
             "Exemption {} names the unknown policy {name:?}{}",
             exemption.name,
             did_you_mean(nearest(name, names()))
-        ),
+        )
+        .into(),
     };
     unknown.map(lint).collect()
 }
@@ -121,7 +125,7 @@ fn unknown_permits(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint>
                 "Exemption {} permits {name:?}, which is not a reason, limit or rule of its policies{}",
                 exemption.name,
                 did_you_mean(nearest(name, candidates))
-            ),
+            ).into(),
         }
     };
     unknown.map(lint).collect()
@@ -137,7 +141,7 @@ mod tests {
 
     fn messages(object: &Object, known: &PolicySet, inventory: &Inventory) -> Vec<String> {
         let lints = lint(object, &[known], inventory).into_iter();
-        lints.map(|it| format!("{}: {}", it.field, it.message)).collect()
+        lints.map(|it| format!("{}: {}", it.field, it.message.plain())).collect()
     }
 
     fn shop() -> Inventory {

@@ -139,7 +139,7 @@ impl<'a> Maintenance<'a> {
             remedy: format!(
                 "dump the data first; then accept its loss with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON` on the database",
                 risk.name()
-            ),
+            ).into(),
             ..self.violation(context, Reason::DeletionUnconfirmed, message)
         })
     }

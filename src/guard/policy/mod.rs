@@ -74,6 +74,8 @@ pub(crate) use violation::EVERY_LIMIT;
 pub use violation::{Enforcement, Violation};
 pub(crate) use windows::WindowTime;
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 
 use context::{LimitContext, SharedContext};
@@ -99,27 +101,44 @@ pub struct PolicyCase<'a> {
     pub now: Timestamp,
 }
 
-/// Returns the violations of every policy that protects something the case can reach, in a stable
-/// order. Violations that an exemption lifts are included, with `exempted_by` set.
+/// What the policies say of a case.
+pub(crate) struct Evaluation {
+    /// In a stable order. Violations that an exemption lifts are included, with `exempted_by` set.
+    pub(crate) violations: Vec<Violation>,
+    /// The names of the policies that apply, as [`applicable_policies`] describes them.
+    pub(crate) policies: BTreeSet<String>,
+}
+
+impl Evaluation {
+    pub(crate) fn of(policies: &PolicySet, case: &PolicyCase<'_>) -> Self {
+        let facts = RuleInputs::of(case);
+        let common = SharedContext::of(case, policies);
+
+        let mut violations = Vec::new();
+        let mut applied = BTreeSet::new();
+        for policy in policies.policies() {
+            let context = LimitContext::new(policy, &common);
+            if !context.applies() {
+                evaluate_dependencies(&context, &facts, &mut violations);
+            } else if let Some(found) = evaluate_policy(&context, &facts) {
+                violations.extend(found);
+                applied.insert(policy.name.clone());
+            }
+        }
+
+        violations.sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
+        violations.dedup();
+        for violation in &mut violations {
+            exemption::lift(violation, policies, case, common.parent.as_ref());
+        }
+        Self { violations, policies: applied }
+    }
+}
+
+/// Returns the violations of every policy that protects something the case can reach.
 #[must_use]
 pub fn evaluate(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
-    let mut violations = Vec::new();
-    let facts = RuleInputs::of(case);
-    let common = SharedContext::of(case, policies);
-    for policy in policies.policies() {
-        let context = LimitContext::new(policy, &common);
-        if context.applies() {
-            evaluate_policy(&context, &facts, &mut violations);
-        } else {
-            evaluate_dependencies(&context, &facts, &mut violations);
-        }
-    }
-    violations.sort_by(|a, b| sort_key(a).cmp(&sort_key(b)));
-    violations.dedup();
-    for violation in &mut violations {
-        exemption::lift(violation, policies, case, common.parent.as_ref());
-    }
-    violations
+    Evaluation::of(policies, case).violations
 }
 
 /// Returns the names of the policies that apply to a case: they protect something it can reach, and
@@ -161,23 +180,15 @@ pub(crate) fn policy_excluding_user<'p>(
     names.find(|name| applicable.contains(name))
 }
 
-/// Appends the violations of a policy that protects something in reach. Chaos has none if a match
-/// condition is false.
-fn evaluate_policy(
-    context: &LimitContext<'_>,
-    facts: &RuleInputs<'_>,
-    violations: &mut Vec<Violation>,
-) {
+/// Returns the violations of a policy that protects something in reach, or `None` for chaos to which
+/// it does not apply, because a match condition is false.
+fn evaluate_policy(context: &LimitContext<'_>, facts: &RuleInputs<'_>) -> Option<Vec<Violation>> {
     if let Some(of_maintenance) = maintenance::violations(context) {
-        violations.extend(of_maintenance);
-        return;
+        return Some(of_maintenance);
     }
 
     let mut trial = RuleEvaluator::new(&context.policy.rules, facts);
-    let Some(failed) = trial.conditions(context) else {
-        return;
-    };
-    violations.extend(failed);
+    let mut violations = trial.conditions(context)?;
 
     let mut found: Vec<Violation> = (context.policy.active_limits.iter())
         .flat_map(|limit| (limit.check)(context))
@@ -189,6 +200,7 @@ fn evaluate_policy(
         found = removal.violations_as_chaos(context, found);
     }
     violations.extend(found);
+    Some(violations)
 }
 
 /// Appends the violations of a policy that protects no pod in reach, but databases that depend on them.

@@ -11,9 +11,9 @@ use super::account::matches_user;
 use super::{Enforcement, Exemption, Maintenance, PolicyCase, PolicySet, Violation};
 use crate::api::policy::deletions::DeletionsSpec;
 use crate::api::policy::exemption::{ExemptionSpec, Override, OverrideSpec};
+use crate::base::advice::{Advice, Command, advice, command};
 use crate::base::object::{Object, Unreadable, escape_to_one_line};
 use crate::base::request::User;
-use crate::base::shell::shell_quote;
 use crate::model::inventory::{Group, GroupId, Inventory};
 
 /// Longest validity of an override.
@@ -24,8 +24,13 @@ pub(crate) const ANY: &str = "*";
 pub(crate) const PERMIT: &str = "Override";
 
 impl Override {
-    pub(crate) fn end_command(&self) -> String {
-        format!("kubectl delete exemptions.firebreak.dev {}", self.name)
+    /// Says how a second person approves it, while a policy waits for that.
+    pub(crate) fn how_to_approve(&self) -> Option<Advice> {
+        self.pending.as_ref().map(|_| super::exemption::approval_hint(&self.name))
+    }
+
+    pub(crate) fn end_command(&self) -> Command {
+        command!("kubectl delete exemptions.firebreak.dev {}", self.name)
     }
 }
 
@@ -205,12 +210,7 @@ impl PolicySet {
             .find(|(id, _)| {
                 self.override_awaits_approval(exemption, exemption.overrides_data(), *id, inventory)
             })
-            .map(|(_, group)| {
-                format!(
-                    "a policy requires a second person for {group}, so {}",
-                    exemption.approval_hint()
-                )
-            });
+            .map(|(_, group)| format!("a policy requires a second person for {group}"));
         Some(Override { pending, ..own })
     }
 }
@@ -247,25 +247,24 @@ impl Maintenance<'_> {
         };
         let advice = match unapproved {
             Some(exemption) => {
-                format!("the override does not apply yet: {}", exemption.approval_hint())
+                advice!["the override does not apply yet: ", exemption.approval_hint()]
             }
-            None => format!(
-                "to accept that and go on now, on-call or an administrator can run\n  {}",
-                command(group, denials.iter().any(|denial| denial.is_about_deletion()))
+            None => Advice::run(
+                "to accept that and go on now, on-call or an administrator can run",
+                command(group, denials.iter().any(|denial| denial.is_about_deletion())),
             ),
         };
         // Violations of several policies are shown once if their remedies are the same.
         denials.retain(|denial| (denial.reason, &denial.limit) == (last.0, &last.1));
         for denial in denials {
-            let separator = if denial.remedy.is_empty() { "" } else { "\n" };
-            denial.remedy = format!("{}{separator}{advice}", denial.remedy);
+            denial.remedy = std::mem::take(&mut denial.remedy).next(&advice);
         }
     }
 }
 
 /// Returns the command that creates an override for one database.
-pub(crate) fn command(group: &Group, is_about_data: bool) -> String {
-    let database = shell_quote(&format!("{}/{}", group.namespace, group.name));
-    let data = if is_about_data { " --data" } else { "" };
-    format!("firebreak exempt --override --database {database}{data} --for 15m --reason TEXT")
+pub(crate) fn command(group: &Group, is_about_data: bool) -> Command {
+    command!("firebreak exempt --override --database {}/{}", group.namespace, group.name)
+        .switch("--data", is_about_data)
+        .append(command!("--for 15m --reason TEXT"))
 }

@@ -3,6 +3,7 @@
 use super::context::{LimitContext, ReachedGroup};
 use super::tool_remedy;
 use super::violation::quantity;
+use crate::base::advice::{Advice, advice};
 use crate::base::calendar::format_duration;
 use crate::chaos::{Fault, FaultTarget, Mode, Overlap, Target, Tool, is_litmus_fault};
 use crate::model::inventory::{Group, PodId, SelectionTime, Writer};
@@ -16,7 +17,7 @@ pub(super) const DRAIN_INSTEAD: &str =
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Remedy {
     pub(super) field: String,
-    pub(super) advice: String,
+    pub(super) advice: Advice,
 }
 
 /// The fault to change: the one that hits the most pods among those given.
@@ -93,20 +94,20 @@ impl<'a> LargestFault<'a> {
         let pods = format!("at most {permitted} of {size} pods");
         match &self.fault.aim {
             _ if self.is_removal => {
-                Remedy { field: String::new(), advice: DRAIN_INSTEAD.to_owned() }
+                Remedy { field: String::new(), advice: DRAIN_INSTEAD.into() }
             }
             _ if self.is_node_wide(context) => {
-                Remedy { field: self.selector_field(), advice: node_wide_advice(permitted, size) }
+                Remedy { field: self.selector_field(), advice: node_wide_advice(permitted, size).into() }
             }
             _ if permitted == 0 => Remedy {
                 field: self.selector_field(),
-                advice: advice_for_no_spare_pod(context, size).to_owned(),
+                advice: advice_for_no_spare_pod(context, size).into(),
             },
             FaultTarget::Pods(target) if target.is_recorded() => Remedy {
                 field: self.selector_field(),
                 advice: format!(
                     "its pods have already been selected; create a new experiment that targets {pods}"
-                ),
+                ).into(),
             },
             FaultTarget::Pods(target) if self.alone => {
                 self.reduce_pods_per_draw(context, target, permitted, size)
@@ -116,16 +117,16 @@ impl<'a> LargestFault<'a> {
                 field: self.fault.field.clone(),
                 advice: format!(
                     "all steps count as concurrent, and together they may hit {pods}; move this one into an experiment of its own"
-                ),
+                ).into(),
             },
             FaultTarget::Pods(target)
             | FaultTarget::Each { target, .. }
             | FaultTarget::Cut { from: target, .. } => Remedy {
                 field: amount_field(target, &self.fault.field),
-                advice: format!("target {pods}"),
+                advice: format!("target {pods}").into(),
             },
             FaultTarget::Nodes(_) | FaultTarget::Isolation(_) | FaultTarget::Unknown(_) => {
-                Remedy { field: self.selector_field(), advice: format!("target {pods}") }
+                Remedy { field: self.selector_field(), advice: format!("target {pods}").into() }
             }
         }
     }
@@ -171,7 +172,8 @@ impl<'a> LargestFault<'a> {
                     selects(primary) && selected.all(|it| reach.candidates.contains(it));
                 return (!hits_selected).then(|| Remedy {
                     field: self.selector_field(),
-                    advice: format!("allow the traffic to and from {name} that this policy blocks"),
+                    advice: format!("allow the traffic to and from {name} that this policy blocks")
+                        .into(),
                 });
             }
             FaultTarget::Pods(_)
@@ -185,7 +187,7 @@ impl<'a> LargestFault<'a> {
             // The selected pods include an API server that the primary needs.
             return Some(Remedy {
                 field: non_empty_or(&to.selector_field, &self.fault.field),
-                advice: format!("exclude {name} from this end of the affected traffic"),
+                advice: format!("exclude {name} from this end of the affected traffic").into(),
             });
         }
         let is_at_far_end = far.contains(primary) || !near.contains(primary);
@@ -194,7 +196,8 @@ impl<'a> LargestFault<'a> {
             advice: format!(
                 "select at most {} and no other pod, so that {name} still reaches a majority",
                 quantity((group.size - 1) / 2, "replica")
-            ),
+            )
+            .into(),
         })
     }
 
@@ -210,7 +213,8 @@ impl<'a> LargestFault<'a> {
         let fewer = |draws| Remedy {
             field: amount_field(target, &self.fault.field),
             advice: mode_advice(target.mode, draws, listed, context.case.experiment.tool)
-                .unwrap_or_else(|| format!("target at most {draws} of {size} pods")),
+                .unwrap_or_else(|| format!("target at most {draws} of {size} pods"))
+                .into(),
         };
         if let Some(draws) = self.pods_per_draw(permitted) {
             return fewer(draws);
@@ -221,7 +225,10 @@ impl<'a> LargestFault<'a> {
         }
         // Even a single draw takes too many pods, so both changes are needed.
         let Remedy { field, advice } = fewer(permitted);
-        Remedy { field, advice: format!("{advice}; also, at {}: {}", slower.field, slower.advice) }
+        Remedy {
+            field,
+            advice: advice.and(advice![format!("also, at {}: ", slower.field), slower.advice]),
+        }
     }
 
     /// Returns a remedy for a fault that draws again before the previous pods have recovered.
@@ -256,7 +263,8 @@ impl<'a> LargestFault<'a> {
             advice: format!(
                 "at most {permitted} of {size} pods may be hit at once, but new pods are \
                  selected before the previous ones have recovered{hint}"
-            ),
+            )
+            .into(),
         }
     }
 
@@ -359,7 +367,7 @@ mod tests {
             let violation = fixture.single_violation(&json!({"maxSharePercent": limit}));
             assert_eq!(violation.field, "spec.selector");
             let advice = format!("target only nodes that run {amount}");
-            assert!(violation.remedy.ends_with(&advice), "{}", violation.remedy);
+            assert!(violation.remedy.plain().ends_with(&advice), "{}", violation.remedy.plain());
         }
     }
 
@@ -373,7 +381,7 @@ mod tests {
         let mut remedy_for = |schedule| {
             fixture.experiment.schedule = schedule;
             let violation = fixture.single_violation(&json!({"minHealthy": 6}));
-            let hint = violation.remedy.rsplit("; ").next().map(str::to_owned);
+            let hint = violation.remedy.plain().rsplit("; ").next().map(str::to_owned);
             (violation.field, hint.unwrap_or_default())
         };
         let every = |minutes| Recurrence {
@@ -395,7 +403,7 @@ mod tests {
         fixture.experiment.tool = Tool::ChaosMesh;
         let remedy = fixture.single_violation(&json!({"minHealthy": 6})).remedy;
         let end = "new pods are selected before the previous ones have recovered";
-        assert!(remedy.ends_with(end), "{remedy}");
+        assert!(remedy.plain().ends_with(end), "{remedy:?}");
     }
 
     #[test]
@@ -445,7 +453,7 @@ mod tests {
             assert_eq!(largest.index, index, "{hits:?}");
             // The allowed value of one fault's mode depends on the other faults.
             let remedy = largest.reduce_pods(&context, 2, 10);
-            assert_eq!(remedy.advice, "target at most 2 of 10 pods");
+            assert_eq!(remedy.advice, "target at most 2 of 10 pods".into());
         }
     }
 }

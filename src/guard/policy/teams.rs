@@ -161,7 +161,7 @@ pub(super) fn foreign_reservations(context: &LimitContext<'_>) -> Vec<Violation>
         let can_act = case.experiment.faults.iter().any(|fault| access.permits(fault, target));
         (access.is_complete && !can_act).then(|| Violation {
             message: format!("{group} belongs to another team, and {} has no permission for this fault there", access.account()),
-            remedy: format!("bind a role to it in namespace {target}, or annotate that namespace with {TRUSTED_NAMESPACES}={source}"),
+            remedy: format!("bind a role to it in namespace {target}, or annotate that namespace with {TRUSTED_NAMESPACES}={source}").into(),
             measured: access.account().to_owned(),
             group: Some(reached.impact.group),
             enforcement: Enforcement::Deny,
@@ -201,7 +201,7 @@ pub(super) fn missing_consent(context: &LimitContext<'_>) -> Vec<Violation> {
             message: format!(
                 "{group} is in a namespace that has not consented to chaos from {source}"
             ),
-            remedy: consent_remedy(target, source),
+            remedy: consent_remedy(target, source).into(),
             measured: source.clone(),
             group: Some(reached.impact.group),
             enforcement: Enforcement::Deny,

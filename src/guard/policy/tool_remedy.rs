@@ -5,6 +5,7 @@ use super::context::LimitContext;
 use super::remedy::{LargestFault, Remedy};
 use super::violation::quantity;
 use super::{Reason, Violation};
+use crate::base::advice::Advice;
 use crate::base::calendar::format_duration;
 use crate::chaos::{
     self, Action, Fault, FaultTarget, Mode, Overlap, Spillover, Target, Tool, honors_blade_timeout,
@@ -52,7 +53,7 @@ pub(super) fn adapt(context: &LimitContext<'_>, violation: Violation) -> Violati
     }
 }
 
-fn at(field: &str, advice: impl Into<String>) -> Remedy {
+fn at(field: &str, advice: impl Into<Advice>) -> Remedy {
     Remedy { field: field.to_owned(), advice: advice.into() }
 }
 
@@ -179,9 +180,9 @@ fn spare_primary(context: &LimitContext<'_>, violation: &Violation) -> Option<Re
     let mut members = reached.group.members.iter();
     let replica = name(members.find(|it| !primaries.contains(it))?);
     let advice = if selects_by_name(target) {
-        format!("list only replicas, such as {replica}")
+        format!("list only replicas, such as {replica}").into()
     } else if is_litmus {
-        format!("{}; each further label selects more pods", violation.remedy)
+        violation.remedy.clone().and("each further label selects more pods")
     } else {
         return None;
     };

@@ -3,26 +3,28 @@
 
 use std::collections::BTreeSet;
 
-use super::{Policy, PolicyCase, PolicySet, Reason, Violation, evaluate, exemption};
+use super::{Evaluation, Policy, PolicyCase, PolicySet, Reason, Violation, exemption};
 use crate::model::inventory::GroupId;
 
 /// Returns the violations that the evidence in an object causes for protected databases.
-pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
+pub(crate) fn evaluate_evidence(policies: &PolicySet, case: &PolicyCase<'_>) -> Evaluation {
     let is_database = |id: GroupId| case.inventory.group(id).database.is_some();
     let all = policies.policies().iter();
     let concerned = all
         .filter(|policy| !policy.has_only_deletions && protects_reachable_database(policy, case));
     let concerned: Vec<&str> = concerned.map(|policy| policy.name.as_str()).collect();
-    let mut violations = evaluate(policies, case);
+
+    let Evaluation { mut violations, policies: mut applied } = Evaluation::of(policies, case);
+    applied.retain(|name| concerned.contains(&name.as_str()));
     violations
         .retain(|it| concerned.contains(&it.policy.as_str()) && it.group.is_none_or(is_database));
     super::drains::resolve(policies, case, &mut violations);
-    violations
+    Evaluation { violations, policies: applied }
 }
 
 /// Returns one `SuspectedChaos` for each policy that the worst case of an object would violate.
 pub(crate) fn evaluate_suspicion(policies: &PolicySet, case: &PolicyCase<'_>) -> Vec<Violation> {
-    let worst_case = evaluate_evidence(policies, case);
+    let worst_case = evaluate_evidence(policies, case).violations;
     let finding = |policy: &Policy| {
         let own = worst_case.iter().filter(|it| it.policy == policy.name);
         let own: Vec<&Violation> = own.filter(|it| it.exempted_by.is_none()).collect();
@@ -68,7 +70,7 @@ fn summarize(
         field: first.field.clone(),
         remedy:
             "specify its targets as literal values, or restrict its RBAC permissions and its access to the node"
-                .to_owned(),
+                .into(),
         enforcement: policy.enforcement.min(policy.suspected_chaos),
         group,
         ..Violation::new(Reason::SuspectedChaos)

@@ -3,6 +3,7 @@
 use super::Reason;
 use crate::api::policy::EnforcementAction;
 use crate::api::policy::permit;
+use crate::base::advice::Advice;
 use crate::model::inventory::GroupId;
 
 /// Value of [`Violation::limit`] for a request whose effect is unbounded, so that it exceeds every
@@ -54,7 +55,7 @@ pub struct Violation {
     /// Human-readable description of the measured value, the limit and the affected object.
     pub message: String,
     /// Advice on how to resolve the violation. Empty if there is none.
-    pub remedy: String,
+    pub remedy: Advice,
     /// Action to take for this violation.
     pub enforcement: Enforcement,
     /// The affected database or workload.
@@ -86,7 +87,7 @@ impl Violation {
             permitted: String::new(),
             field: String::new(),
             message: String::new(),
-            remedy: String::new(),
+            remedy: Advice::default(),
             enforcement: Enforcement::Deny,
             group: None,
             exempted_by: None,

@@ -1,5 +1,6 @@
 //! One way in which a request leaves a database worse off.
 
+use crate::base::advice::Advice;
 use crate::guard::policy::Reason;
 use crate::model::inventory::GroupId;
 
@@ -11,7 +12,7 @@ pub(crate) struct Harm {
     /// The rest of a sentence whose subject is the request.
     pub(super) effect: String,
     /// How to reach the same goal without it.
-    pub(super) safe_way: String,
+    pub(super) safe_way: Advice,
     pub(super) way_past: WayPast,
     /// Whether `check --base` denies it, whatever the policies say.
     pub(super) always_fails_gate: bool,
@@ -39,7 +40,7 @@ pub(super) enum WayPast {
 }
 
 impl Harm {
-    fn new(weight: Weight, effect: String, safe_way: String) -> Self {
+    fn new(weight: Weight, effect: String, safe_way: Advice) -> Self {
         Self {
             database: None,
             weight,
@@ -51,13 +52,13 @@ impl Harm {
     }
 
     pub(super) fn intent(effect: impl Into<String>) -> Self {
-        Self::new(Weight::Intent, effect.into(), String::new())
+        Self::new(Weight::Intent, effect.into(), Advice::default())
     }
 
     pub(super) fn surprise(
         code: Reason,
         effect: impl Into<String>,
-        safe_way: impl Into<String>,
+        safe_way: impl Into<Advice>,
     ) -> Self {
         Self::new(Weight::Surprise(code), effect.into(), safe_way.into())
     }

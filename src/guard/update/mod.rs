@@ -82,13 +82,6 @@ pub(crate) fn judge(
     Case { request, inventory, policies, now, author: Author::Sender }.verdict(&harms)
 }
 
-/// Whether a verdict is one of [`judge`], and of no chaos.
-pub(crate) fn is_about_harm(request: &Request, verdict: &Verdict, inventory: &Inventory) -> bool {
-    verdict.passed.is_none()
-        && verdict.assessment.is_none()
-        && !harms(request, inventory).is_empty()
-}
-
 /// Whether the sender carries out what was judged before, or knows more about the database than firebreak.
 fn is_by_controller(request: &Request, inventory: &Inventory, policies: &PolicySet) -> bool {
     let user = &request.user;

@@ -11,6 +11,7 @@ use super::part::{Part, are_linked};
 use super::resource;
 use super::version::{Upgrade, Version};
 use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
+use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
 use crate::model::assessment::{Archive, Assessment, Plan, archives_of};
@@ -178,10 +179,7 @@ fn of_unit(
                 "leaves its {engine} database with {} of the {needs} members that its quorum needs, so writes stop",
                 new.group.size
             ),
-            format!(
-                "in the same update, lower the number of members that a write waits for, in {}",
-                operator.settings.synchronous
-            ),
+            fewer_confirmations(operator, new.group.size),
         )
     } else if new.group.size == 1 && old.group.size > 1 {
         Harm::intent(format!(
@@ -274,4 +272,17 @@ fn shared_archive(
                 format!("give it an archive of its own, with {setting}"),
             ))
         })
+}
+
+/// Says how to have a write wait for no more standbys than a database of this size has.
+fn fewer_confirmations(operator: &DatabaseOperator, size: u32) -> Advice {
+    let settings = &operator.settings;
+    match settings.without_standbys {
+        // The number of standbys cannot be set to zero.
+        Some(edit) if size <= 1 => advice!["in the same update, ", edit()],
+        Some(_) | None => advice![
+            "in the same update, lower the number of members that a write waits for, in ",
+            settings.synchronous
+        ],
+    }
 }

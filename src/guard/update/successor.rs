@@ -3,9 +3,9 @@
 
 use super::change::Change;
 use super::harm::Harm;
+use crate::base::advice::{Advice, advice, command};
 use crate::base::glob::Syntax;
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 use crate::guard::deletion::{self, name_list};
 use crate::guard::policy::Reason;
 use crate::model::assessment::{split_ordinal, starts_from_data};
@@ -69,11 +69,10 @@ pub(super) fn harm(change: &Change<'_>) -> Option<Harm> {
     }
     let recorded = inventory.former_database_of(latest);
     let name = recorded.unwrap_or(&change.subject.name);
-    let command = format!("firebreak undelete {}", shell_quote(&format!("{namespace}/{name}")));
+    let command = command!("firebreak undelete {}/{}", namespace, name);
     if inventory.was_given_up(name, latest) {
-        return Some(Harm::intent(format!(
-            "creates an empty database, although `{command}` could still bring back the deleted one"
-        )));
+        let safe_way = advice![command, " could still bring back the deleted one"];
+        return Some(Harm { safe_way, ..Harm::intent("creates an empty database") });
     }
     let volumes = name_list(kept.iter().map(|(_, volume)| volume.name.as_str()));
     let harm = Harm::surprise(
@@ -81,7 +80,7 @@ pub(super) fn harm(change: &Change<'_>) -> Option<Harm> {
         format!(
             "creates an empty database in the place of a deleted one, whose data is in the kept volumes {volumes}"
         ),
-        format!("to get that data back, run this instead\n  {command}"),
+        Advice::run("to get that data back, run this instead", command),
     );
     Some(harm.doubtful_if(likeness == Likeness::Similar && recorded != Some(&change.subject.name)))
 }

@@ -3,6 +3,7 @@
 use super::change::{Affected, Change};
 use super::harm::{Harm, WayPast};
 use super::scale;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::guard::policy::{Reason, describe_hazard, drain_command};
 use crate::model::inventory::{DependencyRole, Group, GroupId, Inventory, PodId};
@@ -26,7 +27,7 @@ pub(super) fn of_node(change: &Change<'_>) -> Vec<Harm> {
         }
         let (code, cause) =
             describe_hazard(&database.removal_hazard(&members)?, database, &members, inventory);
-        let safe_way = format!("drain the node first, and then retry\n  {}", drain_command(node));
+        let safe_way = Advice::run("drain the node first, and then retry", drain_command(node));
         Some(Harm::surprise(code, format!("takes all pods of the node: {cause}"), safe_way).to(id))
     };
     all_databases(inventory).filter_map(harm).collect()

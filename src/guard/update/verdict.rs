@@ -7,11 +7,11 @@ use jiff::Timestamp;
 use super::confirmation::Confirmations;
 use super::declared::is_release;
 use super::harm::{Harm, Weight};
+use crate::base::advice::{Advice, Command, advice};
 use crate::base::gitops::{self, Deployer};
 use crate::base::request::{Operation, Request};
-use crate::base::shell::shell_quote;
 use crate::guard::deletion;
-use crate::guard::judge::{self, Decision, Verdict};
+use crate::guard::judge::{self, Decision, Guard, Verdict};
 use crate::guard::policy::{
     Enforcement, PolicySet, Reason, UPDATES_LIMIT, Violation, override_command,
 };
@@ -40,10 +40,12 @@ pub(crate) struct Case<'a> {
 /// A harm, and what the policies make of it.
 struct Weighed<'h> {
     harm: &'h Harm,
+    /// The names of the policies that guard the updates of its database.
+    policies: Vec<String>,
     violations: Vec<Violation>,
-    warning: Option<String>,
+    warning: Option<Advice>,
     /// The command that creates an override for its database.
-    override_command: Option<String>,
+    override_command: Option<Command>,
 }
 
 impl Weighed<'_> {
@@ -62,21 +64,22 @@ impl<'a> Case<'a> {
         let violations = all.iter().flat_map(|weighed| weighed.violations.clone()).collect();
         let mut verdict = Verdict {
             subject: deletion::subject(self.request),
-            ..Verdict::of(self.request, violations)
+            policies: all.iter().flat_map(|weighed| weighed.policies.clone()).collect(),
+            ..Verdict::of(self.request, violations).by(Guard::Updates)
         };
-        let mut warnings: Vec<String> =
+        let mut warnings: Vec<Advice> =
             all.iter().filter_map(|weighed| weighed.warning.clone()).collect();
         if self.author == Author::Sender {
             verdict.warnings = judge::violation_warnings(&verdict);
             // kubectl shows nothing but the warnings of a request that is admitted.
             let warned =
                 all.iter().filter(|weighed| weighed.enforcement() == Some(Enforcement::Warn));
-            let safe_ways = warned
-                .map(|weighed| weighed.harm.safe_way.replace("\n  ", ": ").replace('\n', "; "));
-            warnings.extend(safe_ways.filter(|_| verdict.decision == Decision::Warn));
+            if verdict.decision == Decision::Warn {
+                warnings.extend(warned.map(|weighed| weighed.harm.safe_way.clone()));
+            }
         }
         warnings.dedup();
-        verdict.warnings.extend(warnings.iter().map(|warning| judge::truncate_warning(warning)));
+        verdict.warnings.extend(warnings);
         (!verdict.violations.is_empty() || !verdict.warnings.is_empty()).then_some(verdict)
     }
 
@@ -106,24 +109,33 @@ impl<'a> Case<'a> {
         let group = id.map(|id| inventory.group(id));
         let mut rules: Vec<(&str, Enforcement)> =
             group.iter().flat_map(|group| self.policies.update_rules(group, &inventory)).collect();
+        let policies = rules.iter().map(|(name, _)| (*name).to_owned()).collect();
         if self.author == Author::Commit {
             let least = if harm.always_fails_gate { Enforcement::Deny } else { Enforcement::Warn };
             if rules.iter().all(|(_, enforcement)| *enforcement <= least) {
                 rules = vec![("", least)];
             }
         }
-        let mut weighed =
-            Weighed { harm, violations: Vec::new(), warning: None, override_command: None };
+        let mut weighed = Weighed {
+            harm,
+            policies,
+            violations: Vec::new(),
+            warning: None,
+            override_command: None,
+        };
         let is_reported = rules.iter().any(|(_, enforcement)| *enforcement != Enforcement::Audit);
         let is_confirmed =
             Confirmations { request: self.request, group, now: self.now }.cover(harm);
         match harm.weight {
-            Weight::Intent => weighed.warning = is_reported.then(|| self.sentence(harm)),
+            Weight::Intent => {
+                weighed.warning =
+                    is_reported.then(|| Advice::from(self.sentence(harm)).and(&harm.safe_way))
+            }
             // The gate shows a new confirmation by itself.
             Weight::Surprise(_) if is_confirmed && self.author != Author::Sender => {}
             Weight::Surprise(_) if is_confirmed => {
                 weighed.warning =
-                    is_reported.then(|| format!("as confirmed, {}", self.sentence(harm)));
+                    is_reported.then(|| advice!["as confirmed, ", self.sentence(harm)]);
             }
             Weight::Doubt(code) | Weight::Surprise(code) => {
                 weighed.violations = self.violations(harm, code, &rules);
@@ -189,57 +201,56 @@ impl<'a> Case<'a> {
         for index in 1..open.len() {
             if open[index - 1].harm.safe_way == open[index].harm.safe_way {
                 for violation in &mut open[index - 1].violations {
-                    violation.remedy.clear();
+                    violation.remedy = Advice::default();
                 }
             }
         }
         let group =
             open.first().and_then(|first| first.harm.database).map(|id| self.inventory.group(id));
         let confirmations = Confirmations { request: self.request, group, now: self.now };
-        let mut lines = Vec::from_iter(confirmations.defect());
-        lines.extend(self.how_to_confirm(
+        let mut steps = Advice::lines(confirmations.defect()).next(self.how_to_confirm(
             &confirmations.needed_for(open.iter().map(|weighed| weighed.harm)),
             group,
         ));
-        let mut commands: Vec<&String> =
+        let mut commands: Vec<&Command> =
             open.iter().filter_map(|weighed| weighed.override_command.as_ref()).collect();
         commands.dedup();
         if let ([command], Author::Sender) = (commands.as_slice(), self.author) {
-            lines.push(format!(
-                "to go on now in any case, on-call or an administrator can run\n  {command}"
-            ));
+            let purpose = "to go on now in any case, on-call or an administrator can run";
+            steps = steps.next(Advice::run(purpose, Command::clone(command)));
         }
         for violation in open.last_mut().into_iter().flat_map(|last| &mut last.violations) {
-            let parts =
-                std::iter::once(&violation.remedy).chain(&lines).filter(|part| !part.is_empty());
-            violation.remedy = parts.cloned().collect::<Vec<_>>().join("\n");
+            violation.remedy = std::mem::take(&mut violation.remedy).next(&steps);
         }
     }
 
-    fn how_to_confirm(self, annotations: &[(&str, String)], group: Option<&Group>) -> Vec<String> {
+    fn how_to_confirm(self, annotations: &[(&str, String)], group: Option<&Group>) -> Advice {
         if annotations.is_empty() {
-            return Vec::new();
+            return Advice::default();
         }
+
         let request = self.request;
-        let in_manifest = annotations.iter().map(|(key, value)| {
+        let mut in_manifest = Advice::default();
+        for (key, value) in annotations {
             // YAML would read a version as a number.
             let quote = if value.starts_with(char::is_numeric) { "\"" } else { "" };
-            format!("the annotation `{key}: {quote}{value}{quote}`")
-        });
-        let in_manifest = in_manifest.collect::<Vec<_>>().join(" and ");
+            let lead =
+                if in_manifest.is_empty() { "the annotation " } else { " and the annotation " };
+            in_manifest =
+                advice![in_manifest, lead, Advice::edit(*key, format!("{quote}{value}{quote}"))];
+        }
+
         if self.author != Author::Sender {
-            let mut lines =
-                vec![format!("if you mean it, give it {in_manifest} in the same commit")];
+            let step = advice!["if you mean it, give it ", in_manifest, " in the same commit"];
             if request.object.as_ref().is_some_and(is_release) {
-                lines.push("the webhook judges what the chart renders, so have the chart put that on the database too".to_owned());
+                return step.next("the webhook judges what the chart renders, so have the chart put that on the database too");
             }
-            return lines;
+            return step;
         }
         if request.operation == Operation::Create {
-            return vec![format!("if you mean it, give this object {in_manifest}")];
+            return advice!["if you mean it, give this object ", in_manifest];
         }
-        let arguments: Vec<String> =
-            annotations.iter().map(|(key, value)| shell_quote(&format!("{key}={value}"))).collect();
+
         let mut holder = deletion::subject(request);
         // A Scale has no annotations, and those of an operator's database are the ones of its resource.
         if let Some(group) = group.filter(|group| {
@@ -248,15 +259,15 @@ impl<'a> Case<'a> {
             [holder.group, holder.kind, holder.name] =
                 [&group.api_group, &group.kind, &group.name].map(ToString::to_string);
         }
-        let mut lines = vec![
-            "if you mean it, confirm that and retry".to_owned(),
-            format!("  {}", deletion::annotate_object(&holder, &arguments.join(" "))),
-        ];
+        let arguments = annotations.iter().map(|(key, value)| format!("{key}={value}"));
+        let confirm = deletion::annotate_object(&holder).args(arguments);
+        let step = Advice::run("if you mean it, confirm that and retry", confirm);
+
         let is_from_git = request.old_object.as_ref().and_then(Deployer::of).is_some()
             || gitops::is_controller(&request.user.name);
         if is_from_git && request.subresource.is_empty() {
-            lines.push(format!("or give it {in_manifest} in Git"));
+            return step.next(advice!["or give it ", in_manifest, " in Git"]);
         }
-        lines
+        step
     }
 }

@@ -5,6 +5,7 @@ use super::harm::Harm;
 use super::restart::Restart;
 use super::version::{Upgrade, Version};
 use super::{scale, support};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
 use crate::model::assessment::{ephemeral_engine, is_cache};
@@ -192,10 +193,18 @@ impl<'c> Rollout<'c> {
             format!(
                 "starts a second server on the claim {claim} while the first one runs, which can corrupt the data"
             ),
-            format!(
-                "have it stop the old pod first, with `strategy: {{type: Recreate}}` in its manifest, or with this, which restarts nothing\n  \
-                 kubectl patch --namespace {} deployment/{} --patch '{{\"spec\":{{\"strategy\":{{\"type\":\"Recreate\",\"rollingUpdate\":null}}}}}}'",
-                self.change.subject.namespace, self.change.subject.name
+            Advice::run(
+                advice![
+                    "have it stop the old pod first, with ",
+                    Advice::edit("strategy", "{type: Recreate}"),
+                    " in its manifest, or with this, which restarts nothing"
+                ],
+                command!(
+                    "kubectl patch --namespace {} deployment/{} --patch {}",
+                    self.change.subject.namespace,
+                    self.change.subject.name,
+                    r#"{"spec":{"strategy":{"type":"Recreate","rollingUpdate":null}}}"#
+                ),
             ),
         ))
     }

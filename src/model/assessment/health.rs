@@ -4,9 +4,9 @@ use std::time::Duration;
 
 use super::{Assessment, age_of};
 use crate::model::inventory::{
-    Database, Group, Inventory, PodId, Quorum, RunningBackup, Writer, to_u32,
+    CommitWait, Database, Group, Inventory, PodId, Quorum, RunningBackup, Writer, to_u32,
 };
-use crate::operators::{DatabaseOperator, Settings};
+use crate::operators::{DatabaseOperator, Promotion, Settings, Standby};
 
 /// Time after which a running backup is stuck, and no longer keeps its database busy.
 const STUCK_AFTER: Duration = Duration::from_hours(48);
@@ -121,7 +121,7 @@ impl<'a> Health<'a> {
         }
     }
 
-    fn has_quorum(self) -> bool {
+    pub(crate) fn has_quorum(self) -> bool {
         !self.database.replication.has_no_server && self.has_quorum_of(|member| self.is_up(member))
     }
 
@@ -133,29 +133,64 @@ impl<'a> Health<'a> {
     }
 
     /// Says how to make a standby the primary.
-    pub(crate) fn switchover(self, standby: PodId) -> String {
+    pub(crate) fn switchover(self, standby: PodId) -> Promotion {
         // Promoting a replica that is really behind would lose data.
         if self.database.replication.unverified.contains(&standby) {
-            return "cordon its node, and wait until the operator has promoted a standby that streams".to_owned();
+            let instruction =
+                "cordon its node, and wait until the operator has promoted a standby that streams";
+            return Promotion::ByHand(instruction.into());
         }
-        DatabaseOperator::of(&self.group.api_group)
-            .map_or(&Settings::WORKLOAD, |operator| &operator.settings)
-            .switchover
-            .replace("{namespace}", &self.group.namespace)
-            .replace("{name}", &self.group.name)
-            .replace("{pod}", &self.inventory.pod(standby).name)
+
+        let operator = DatabaseOperator::of(&self.group.api_group);
+        let settings = operator.map_or(&Settings::WORKLOAD, |operator| &operator.settings);
+        (settings.switchover)(Standby {
+            namespace: &self.group.namespace,
+            database: &self.group.name,
+            pod: &self.inventory.pod(standby).name,
+            is_replication_synchronous: self.database.replication.waits_for != CommitWait::Never,
+        })
     }
 
-    /// Whether its members can take writes. That is unknown if one is down and may be the primary.
+    /// Whether its members can take writes. That is unknown while its primary is.
     pub(crate) fn is_serving(self) -> Option<bool> {
         match &self.database.writer {
             _ if self.count_up() == 0 || !self.has_quorum() => Some(false),
             Writer::Known(primaries) if !primaries.is_empty() => {
                 Some(primaries.iter().any(|primary| self.is_up(*primary)))
             }
-            Writer::Untold { .. } if self.lacks_members() => None,
-            Writer::Known(_) | Writer::Any { .. } | Writer::Untold { .. } => Some(true),
+            Writer::Untold { .. } if self.has_only_standbys() => Some(false),
+            Writer::Untold { .. } => None,
+            Writer::Known(_) | Writer::Any { .. } => Some(true),
         }
+    }
+
+    /// Whether every member that works says that it is a standby. An operator's Services follow those labels, while a
+    /// plain workload may have failed over without changing them.
+    fn has_only_standbys(self) -> bool {
+        DatabaseOperator::of_database(self.group).is_some()
+            && self.members_up().all(|member| self.database.standbys.contains(&member))
+    }
+
+    /// Whether it is meant to run, and is known to take no writes.
+    pub(crate) fn is_down(self) -> bool {
+        let Self { inventory, group, database } = self;
+        let is_assumed = inventory.is_from_manifests()
+            || group.members.iter().any(|member| inventory.pod(*member).assumed);
+        let is_meant_to_run = !database.paused && group.size > 0 && !group.is_scratch;
+
+        is_meant_to_run && !is_assumed && self.is_serving() == Some(false)
+    }
+
+    /// Returns the member that was last known as the primary, if it is down.
+    pub(crate) fn fallen_primary(self) -> Option<PodId> {
+        let primary = match &self.database.writer {
+            Writer::Known(primaries) if primaries.iter().all(|primary| !self.is_up(*primary)) => {
+                primaries.first().copied()
+            }
+            Writer::Untold { probable } => *probable,
+            Writer::Known(_) | Writer::Any { .. } => None,
+        };
+        primary.filter(|member| !self.is_up(*member))
     }
 
     /// Returns how many healthy members other than the primary it can lose now and keep

@@ -22,6 +22,8 @@ mod outlook;
 mod removal;
 mod way_back;
 mod remnants;
+mod downtime;
+mod omens;
 
 use std::time::Duration;
 
@@ -32,13 +34,15 @@ use crate::model::inventory::{
 };
 pub use archive::Archive;
 pub(crate) use archive::Reach;
+pub(crate) use downtime::{Absence, DownMember};
 pub(crate) use drills::Evidence;
 pub(crate) use health::{Health, MemberCount};
 pub(crate) use holders::starts_from_data;
 pub(crate) use losses::{DataGone, Remains, Scenario};
+pub(crate) use omens::Omen;
 pub(crate) use outlook::{CopyLoss, Outage, Outlook};
 pub(crate) use plan::{Plan, backup_times, gap_beyond, parse_schedule, plan_of_tools};
-pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_seconds};
+pub(crate) use problems::{Problem, ProblemKind, Thresholds, format_excess, format_seconds};
 pub(crate) use remnants::Primary;
 pub(crate) use removal::RemovalHazard;
 pub use restore_points::NoBackup;

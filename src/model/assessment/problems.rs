@@ -87,6 +87,11 @@ pub(crate) fn format_seconds(age: Duration) -> String {
     format_duration(Duration::from_secs(age.as_secs() + u64::from(age.subsec_nanos() > 0)))
 }
 
+/// Formats an age that exceeds its limit. Seconds matter only near the limit.
+pub(crate) fn format_excess(age: Duration, limit: Duration) -> String {
+    if age >= limit.saturating_mul(2) { format_age(age) } else { format_seconds(age) }
+}
+
 impl<'a> Assessment<'a> {
     /// Returns the newest backup that counts, if it is recent enough.
     pub(crate) fn backup_within(self, limit: Duration) -> Result<Backup<'a>, Problem<'a>> {
@@ -195,7 +200,7 @@ impl<'a> Assessment<'a> {
                 };
                 format!(
                     "the latest backup of {group} is {} old, which exceeds the limit of {}; {restore}",
-                    format_seconds(*age),
+                    format_excess(*age, *limit),
                     format_duration(*limit)
                 )
             }
@@ -204,7 +209,7 @@ impl<'a> Assessment<'a> {
             }
             Problem::ArchiveStalled { lag, limit } => format!(
                 "the latest restorable time of {group} is {} ago, which exceeds the limit of {}",
-                format_seconds(*lag),
+                format_excess(*lag, *limit),
                 format_duration(*limit)
             ),
             Problem::Unscheduled(None) => format!("{group} has no active backup schedule"),

@@ -18,7 +18,9 @@ mod schedules;
 mod timeline;
 mod drill;
 mod auto_conf;
+mod vitals;
 
+use super::{Promotion, Standby};
 use serde_json::{Value, json};
 
 use super::{
@@ -26,6 +28,7 @@ use super::{
     DefaultLogin, FactSources, LogicalDatabase, LoginNames, PodHints, ProxyLabels, Settings,
     SmartShutdown, SpreadSetting, SqlDefaults, has_hard_rule, kinds, name_in,
 };
+use crate::base::advice::{ANY_DATABASE, Advice, advice, command};
 use crate::base::object::Object;
 
 kinds! {
@@ -52,7 +55,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     service_accounts: &["cloudnative-pg", "cnpg-cloudnative-pg", "cnpg-manager"],
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),
-    kubectl_plugin: Some("kubectl cnpg"),
     pods: PodHints {
         assumed: pods::poolers,
         stable_labels: &["cnpg.io/cluster", "cnpg.io/podRole"],
@@ -129,10 +131,17 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         size: Some("spec.instances"),
         spread: SpreadSetting::AntiAffinityType,
         budget: BudgetSetting::Flag("spec.enablePDB"),
-        backups: "first install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over; then run `firebreak init backup-defaults NAMESPACE/NAME --bucket BUCKET`, and follow the steps that it prints; then run `firebreak plan --backup --context`, and apply what it prints, which restarts every member",
+        backups: backup_steps,
         synchronous: "`spec.postgresql.synchronous`",
-        switchover: "kubectl cnpg promote --namespace {namespace} {name} {pod}",
-        is_switchover_command: true,
+        without_standbys: Some(|| "remove `spec.postgresql.synchronous`".into()),
+        switchover: |Standby { namespace, database, pod, .. }| {
+            Promotion::Command(command!(
+                "kubectl cnpg promote --namespace {} {} {}",
+                namespace,
+                database,
+                pod
+            ))
+        },
         leaves_cordoned_node: true,
         archives_before_rejoining: true,
         members: "spec",
@@ -147,13 +156,30 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         operator_writes_spec: false,
         versions: &["/imageCatalogRef/major", "/imageName"],
         smart_shutdown: Some(SmartShutdown { field: "smartShutdownTimeout", default_seconds: 180 }),
-        verify_standbys: "set `spec.probes.readiness.type: streaming`, so that only a standby that streams is Ready; or look once, with `kubectl cnpg status --namespace {namespace} {name}`",
+        verify_standbys: |namespace, name| {
+            advice![
+                "set ",
+                Advice::edit("spec.probes.readiness.type", "streaming"),
+                ", so that only a standby that streams is Ready; or look once, with ",
+                command!("kubectl cnpg status --namespace {} {}", namespace, name)
+            ]
+        },
+        vitals: vitals::VITALS,
         replica_cluster: Some(
             "create a Cluster with `spec.replica.source` in another region, and read both with --contexts",
         ),
     },
     ..DatabaseOperator::new("CloudNativePG", "cluster", members::FAMILY, SOURCES)
 };
+
+fn backup_steps() -> Advice {
+    let draft = command!("firebreak init backup-defaults {} --bucket BUCKET", ANY_DATABASE);
+    let plan = command!("firebreak plan --backup --context");
+
+    Advice::from("install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over")
+        .then(advice!["run ", draft, ", and follow the steps that it prints"])
+        .then(advice!["run ", plan, ", and apply what it prints, which restarts every member"])
+}
 
 fn backup_spec(cluster: &Object) -> Option<Value> {
     let spec = cluster.spec();

@@ -3,17 +3,16 @@
 use std::sync::Arc;
 
 use super::OBJECT_STORE;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::{Group, World};
 use crate::operators::BackupPlugin;
 
 pub(super) const PLUGIN: BackupPlugin = BackupPlugin {
-    manual_setup: "first install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over; \
-        then add an ObjectStore with its bucket and Secret; \
-        then add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member; \
-        then wait for the members, and add a ScheduledBackup with `cluster.name`, a `schedule` of six fields such as `0 0 2 * * *`, `method: plugin`, \
-        `pluginConfiguration.name: barman-cloud.cloudnative-pg.io`, `target: primary` and `immediate: true`",
+    manual_setup: || {
+        Advice::from("install the Barman Cloud plugin if it is missing, because a Cluster that names a missing plugin stops failing over").then("add an ObjectStore with its bucket and Secret").then("add the plugin to `spec.plugins[]` with `isWALArchiver: true` and `parameters.barmanObjectName`, which restarts every member").then("wait for the members, and add a ScheduledBackup with `cluster.name`, a `schedule` of six fields such as `0 0 2 * * *`, `method: plugin`, `pluginConfiguration.name: barman-cloud.cloudnative-pg.io`, `target: primary` and `immediate: true`")
+    },
     label: "cnpg.io/pluginName",
     name: "barman-cloud.cloudnative-pg.io",
     chart: "plugin-barman-cloud",

@@ -8,6 +8,8 @@ pub(super) mod undelete;
 pub(super) mod pods;
 mod drill;
 
+use super::{Promotion, Standby, Vitals, WalSettings};
+use crate::base::advice::{Advice, advice, command};
 use serde_json::Value;
 
 use super::{
@@ -38,12 +40,43 @@ pub(super) const SQL: SqlDefaults = SqlDefaults {
 
 pub(super) const SETTINGS: Settings = Settings {
     size: Some("spec.instances[].replicas"),
+    without_standbys: Some(|| {
+        advice![
+            "set ",
+            Advice::edit("spec.patroni.dynamicConfiguration.synchronous_mode_strict", false)
+        ]
+    }),
+    vitals: Vitals {
+        memory_limit: Some("spec.instances[].resources.limits.memory"),
+        wal: Some(WalSettings {
+            parameters: &[
+                "spec.config.parameters",
+                "spec.patroni.dynamicConfiguration.postgresql.parameters",
+            ],
+            volume_size: &[
+                "spec.instances.*.walVolumeClaimSpec.resources.requests.storage",
+                "spec.instances.*.dataVolumeClaimSpec.resources.requests.storage",
+            ],
+            has_slots: |cluster| {
+                cluster["spec"]["patroni"]["dynamicConfiguration"]["postgresql"]["use_slots"]
+                    == true
+            },
+        }),
+        ..Vitals::NONE
+    },
     spread: SpreadSetting::Affinity("spec.instances[].affinity"),
     budget: BudgetSetting::MinAvailable("spec.instances[].minAvailable"),
-    backups: "first create a bucket, and a Secret with its credentials; then add a repository in it to `spec.backups.pgbackrest.repos[]`, with `schedules.full`; this may restart the members",
+    backups: || {
+        Advice::from("create a bucket, and a Secret with its credentials").then("add a repository in it to `spec.backups.pgbackrest.repos[]`, with `schedules.full`; this may restart the members")
+    },
     synchronous: "`spec.patroni.dynamicConfiguration`",
-    switchover: "kubectl exec --namespace {namespace} {pod} -- patronictl switchover --candidate {pod} --force",
-    is_switchover_command: true,
+    switchover: |Standby { namespace, pod, is_replication_synchronous, .. }| {
+        let switchover =
+            command!("kubectl exec --namespace {} {} -- patronictl switchover", namespace, pod);
+        // In synchronous mode Patroni refuses any candidate but its synchronous standby, which it picks by itself.
+        let candidate = (!is_replication_synchronous).then_some(pod);
+        Promotion::Command(switchover.flag("--candidate", candidate).arg("--force"))
+    },
     members: "spec.instances.*",
     versions: &["/postgresVersion"],
     stores: &["spec.backups.pgbackrest.repos.*"],

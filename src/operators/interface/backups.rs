@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::model::inventory::Kind;
 use crate::run::observed::BackupState;
@@ -49,7 +50,7 @@ pub(crate) struct ManualBackup {
 /// A program that is installed beside an operator, and takes its backups.
 pub(crate) struct BackupPlugin {
     /// Instruction to take backups with it, for a database whose manifests are edited by hand.
-    pub(crate) manual_setup: &'static str,
+    pub(crate) manual_setup: fn() -> Advice,
     /// Label of the Services of the operator's plugins.
     pub(crate) label: &'static str,
     /// Value of that label for this plugin.

@@ -5,6 +5,7 @@ mod pods;
 mod sql;
 mod archive;
 mod backups;
+mod vitals;
 mod settings;
 mod data;
 mod restart;
@@ -26,11 +27,14 @@ pub(crate) use kinds::{OperatorKind, OtherResource};
 pub(crate) use pods::{PodHints, ProxyLabels};
 pub(crate) use restart::{Restart, StartRule};
 pub(super) use settings::has_hard_rule;
-pub(crate) use settings::{BudgetSetting, Settings, SmartShutdown, SpreadSetting, values_at};
+pub(crate) use settings::{
+    BudgetSetting, Promotion, Settings, SmartShutdown, SpreadSetting, Standby, values_at,
+};
 pub(super) use sql::name_in;
 pub(crate) use sql::{DefaultLogin, LoginNames, SqlDefaults};
 pub(crate) use tool::BackupTool;
 pub(crate) use undelete::{CompanionKinds, PrimaryFirst, Undelete};
+pub(crate) use vitals::{Certificate, Vitals, WalSettings};
 
 /// A database operator, and the custom resource with which it describes a database.
 pub(crate) struct DatabaseOperator {
@@ -49,8 +53,6 @@ pub(crate) struct DatabaseOperator {
     pub(crate) resource_chart: Option<(&'static str, &'static str)>,
     /// Names of its ServiceAccount, from its manifests and charts.
     pub(crate) service_accounts: &'static [&'static str],
-    /// The command that its kubectl plugin adds, such as `kubectl NAME`.
-    pub(crate) kubectl_plugin: Option<&'static str>,
     pub(crate) kinds: &'static [OperatorKind],
     pub(crate) other_resources: &'static [OtherResource],
     pub(crate) cluster_scoped: &'static [&'static str],
@@ -108,7 +110,6 @@ impl DatabaseOperator {
             chart: None,
             resource_chart: None,
             service_accounts: &[],
-            kubectl_plugin: None,
             kinds: &[],
             other_resources: &[],
             cluster_scoped: &[],

@@ -6,6 +6,8 @@ use std::time::Duration;
 
 use serde_json::Value;
 
+use super::Vitals;
+use crate::base::advice::{ANY_DATABASE, Advice, Command, Destination, advice};
 use crate::base::object::Object;
 
 /// An operator's own fields, and instructions for what has no single field.
@@ -17,13 +19,12 @@ pub(crate) struct Settings {
     pub(crate) spread: SpreadSetting,
     pub(crate) budget: BudgetSetting,
     /// Instruction to take backups, with its prerequisites first.
-    pub(crate) backups: &'static str,
+    pub(crate) backups: fn() -> Advice,
     /// Setting that decides which standbys a commit waits for.
     pub(crate) synchronous: &'static str,
-    /// Instruction to promote `{pod}` of the database `{namespace}/{name}`.
-    pub(crate) switchover: &'static str,
-    /// Whether that instruction is a kubectl command.
-    pub(crate) is_switchover_command: bool,
+    /// The edit with which commits no longer wait once the last standby is gone.
+    pub(crate) without_standbys: Option<fn() -> Advice>,
+    pub(crate) switchover: fn(Standby<'_>) -> Promotion,
     /// Whether the operator switches over by itself when the primary's node is cordoned.
     pub(crate) leaves_cordoned_node: bool,
     /// Whether a former primary must archive its log before it starts as a standby.
@@ -41,10 +42,47 @@ pub(crate) struct Settings {
     /// JSON pointers, below `spec`, to the server's version or to an image that has it.
     pub(crate) versions: &'static [&'static str],
     pub(crate) smart_shutdown: Option<SmartShutdown>,
-    /// Instruction to find out whether the standbys of `{namespace}/{name}` replicate.
-    pub(crate) verify_standbys: &'static str,
+    /// Instruction to find out whether the standbys of a database replicate, given its namespace and its name.
+    pub(crate) verify_standbys: fn(&str, &str) -> Advice,
     /// Instruction to create a replica cluster in another region, if firebreak can link one to its source.
     pub(crate) replica_cluster: Option<&'static str>,
+    pub(crate) vitals: Vitals,
+}
+
+/// A standby that is to become the primary.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Standby<'s> {
+    pub(crate) namespace: &'s str,
+    pub(crate) database: &'s str,
+    pub(crate) pod: &'s str,
+    /// Whether commits wait for some standby, which need not be this one.
+    pub(crate) is_replication_synchronous: bool,
+}
+
+/// The way to make a standby the primary.
+#[derive(Debug, Clone)]
+pub(crate) enum Promotion {
+    Command(Command),
+    ByHand(Advice),
+}
+
+impl From<Promotion> for Advice {
+    fn from(promotion: Promotion) -> Self {
+        match promotion {
+            Promotion::Command(command) => command.into(),
+            Promotion::ByHand(instruction) => instruction,
+        }
+    }
+}
+
+impl Promotion {
+    /// Returns the bare command or the instruction, for a line of its own.
+    pub(crate) fn line(&self, destination: &Destination) -> String {
+        match self {
+            Self::Command(command) => command.line(destination),
+            Self::ByHand(instruction) => instruction.sentence(destination),
+        }
+    }
 }
 
 /// The time in which a primary that shuts down serves its open connections, but accepts no new one and
@@ -100,10 +138,17 @@ impl Settings {
         size: None,
         spread: SpreadSetting::Template,
         budget: BudgetSetting::Own,
-        backups: "take backups to storage outside the cluster; if a CronJob stores them there, and not only in an emptyDir, give it the annotation `firebreak.dev/backs-up: NAMESPACE/NAME`",
+        backups: || {
+            advice![
+                "take backups to storage outside the cluster; if a CronJob stores them there, and not only in an emptyDir, give it the annotation ",
+                Advice::edit("firebreak.dev/backs-up", ANY_DATABASE)
+            ]
+        },
         synchronous: "the database's replication settings",
-        switchover: "promote {pod} with the database's own tools",
-        is_switchover_command: false,
+        without_standbys: None,
+        switchover: |Standby { pod, .. }| {
+            Promotion::ByHand(format!("promote {pod} with the database's own tools").into())
+        },
         leaves_cordoned_node: false,
         archives_before_rejoining: false,
         members: "spec",
@@ -113,8 +158,9 @@ impl Settings {
         operator_writes_spec: false,
         versions: &[],
         smart_shutdown: None,
-        verify_standbys: "check the replication with the database's own tools",
+        verify_standbys: |_, _| "check the replication with the database's own tools".into(),
         replica_cluster: None,
+        vitals: Vitals::NONE,
     };
 }
 

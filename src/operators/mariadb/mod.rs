@@ -6,6 +6,8 @@ mod restart;
 mod pods;
 mod backups;
 
+use super::Vitals;
+use super::{Promotion, Standby};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -16,6 +18,7 @@ use super::{
     FactSources, LogicalDatabase, PodHints, RestoreResource, Settings, SpreadSetting,
     has_hard_rule, kinds,
 };
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::selector::Requirement;
 use crate::model::inventory::database::assumed::{INSTANCE, NAME};
@@ -62,11 +65,19 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     },
     settings: Settings {
         size: Some("spec.replicas"),
+        vitals: Vitals { memory_limit: Some("spec.resources.limits.memory"), ..Vitals::NONE },
         spread: SpreadSetting::Affinity("spec.affinity"),
         budget: BudgetSetting::InitialSpec("spec.podDisruptionBudget"),
-        backups: "first create a bucket, and a Secret with its credentials; then create a PhysicalBackup with a `schedule` and `storage.s3`",
+        backups: || {
+            Advice::from("create a bucket, and a Secret with its credentials")
+                .then("create a PhysicalBackup with a `schedule` and `storage.s3`")
+        },
         synchronous: "`spec.replication.semiSyncAckTimeout`",
-        switchover: "set `spec.replication.primary.podIndex` to the ordinal of {pod}",
+        switchover: |Standby { pod, .. }| {
+            Promotion::ByHand(
+                format!("set `spec.replication.primary.podIndex` to the ordinal of {pod}").into(),
+            )
+        },
         separates: |spec| {
             let affinity = &spec["affinity"];
             Some(

@@ -5,6 +5,8 @@ mod members;
 mod restart;
 mod restores;
 
+use super::{Promotion, Standby};
+use crate::base::advice::Advice;
 use serde_json::json;
 
 use super::{
@@ -38,8 +40,13 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         spread: SpreadSetting::Instruction(
             "add a required term with `topologyKey: {key}` to `spec.podSpec.affinity.podAntiAffinity`, and check that it reaches the StatefulSet",
         ),
-        backups: "first create a bucket, and a Secret with its credentials; then add `spec.backupProfiles` and `spec.backupSchedules`",
-        switchover: "call setPrimaryInstance() for {pod} in MySQL Shell",
+        backups: || {
+            Advice::from("create a bucket, and a Secret with its credentials")
+                .then("add `spec.backupProfiles` and `spec.backupSchedules`")
+        },
+        switchover: |Standby { pod, .. }| {
+            Promotion::ByHand(format!("call setPrimaryInstance() for {pod} in MySQL Shell").into())
+        },
         members: "spec.podSpec",
         stores: &[
             "spec.backupProfiles.*.*.storage",

@@ -11,6 +11,7 @@ use super::{
     ArchiveLocation, DefaultLogin, LoginNames, ProxyLabels, Settings, SqlDefaults, has_hard_rule,
     name_in,
 };
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::text;
 
@@ -31,7 +32,9 @@ pub(super) const PROXIES: Option<ProxyLabels> = Some(ProxyLabels {
 });
 
 pub(super) const SETTINGS: Settings = Settings {
-    backups: "first create a bucket, and a Secret with its credentials; then add `spec.backup.image`, `spec.backup.storages` and `spec.backup.schedule`; this may restart the members",
+    backups: || {
+        Advice::from("create a bucket, and a Secret with its credentials").then("add `spec.backup.image`, `spec.backup.storages` and `spec.backup.schedule`; this may restart the members")
+    },
     // The topology key defaults to the host name, and `advanced` replaces it.
     separates: |members| {
         let affinity = &members["affinity"];

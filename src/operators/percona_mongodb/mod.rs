@@ -5,6 +5,9 @@ pub(super) mod members;
 mod restart;
 mod replset;
 
+use super::Vitals;
+use super::{Promotion, Standby};
+use crate::base::advice::Advice;
 use serde_json::json;
 
 use super::{
@@ -62,11 +65,19 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     },
     settings: Settings {
         size: Some("spec.replsets[].size"),
+        vitals: Vitals {
+            memory_limit: Some("spec.replsets[].resources.limits.memory"),
+            ..Vitals::NONE
+        },
         spread: SpreadSetting::TopologyKey("spec.replsets[].affinity"),
         budget: BudgetSetting::Spec("spec.replsets[].podDisruptionBudget"),
         members: "spec.replsets.*",
-        backups: "first create a bucket, and a Secret with its credentials; then set `spec.backup.enabled: true`, and add `spec.backup.image`, `spec.backup.storages` and `spec.backup.tasks`, which restarts every member",
-        switchover: "run rs.freeze() on the secondaries other than {pod}, and rs.stepDown() on the primary",
+        backups: || {
+            Advice::from("create a bucket, and a Secret with its credentials").then("set `spec.backup.enabled: true`, and add `spec.backup.image`, `spec.backup.storages` and `spec.backup.tasks`, which restarts every member")
+        },
+        switchover: |Standby { pod, .. }| {
+            Promotion::ByHand(format!("run rs.freeze() on the secondaries other than {pod}, and rs.stepDown() on the primary").into())
+        },
         ..percona::SETTINGS
     },
     resource_chart: Some(("psmdb-db", "mongodb")),

@@ -4,6 +4,7 @@ mod defaults;
 mod members;
 mod restart;
 
+use super::Vitals;
 use serde_json::json;
 
 use super::{
@@ -53,6 +54,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     },
     settings: Settings {
         size: Some("spec.mysql.size"),
+        vitals: Vitals { memory_limit: Some("spec.mysql.resources.limits.memory"), ..Vitals::NONE },
         spread: SpreadSetting::TopologyKey("spec.mysql.affinity"),
         budget: BudgetSetting::Spec("spec.mysql.podDisruptionBudget"),
         members: "spec.mysql",

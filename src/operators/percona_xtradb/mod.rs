@@ -6,6 +6,7 @@ mod members;
 mod restart;
 mod drill;
 
+use super::Vitals;
 use serde_json::json;
 
 use super::{
@@ -55,6 +56,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     },
     settings: Settings {
         size: Some("spec.pxc.size"),
+        vitals: Vitals { memory_limit: Some("spec.pxc.resources.limits.memory"), ..Vitals::NONE },
         spread: SpreadSetting::TopologyKey("spec.pxc.affinity"),
         budget: BudgetSetting::Spec("spec.pxc.podDisruptionBudget"),
         members: "spec.pxc",

@@ -4,6 +4,8 @@ use super::{
     ClaimDeletion, DataFacts, DatabaseOperator, FactSources, PodHints, Settings, SpreadSetting,
     kinds,
 };
+use super::{Vitals, WalSettings};
+use crate::base::advice::{Advice, advice};
 use crate::base::selector::Requirement;
 use crate::model::inventory::{GroupId, Inventory, Pod, one_of};
 
@@ -46,10 +48,23 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         spread: SpreadSetting::Instruction(
             "have the operator require an anti-affinity with the topology key `{key}`; that is a setting of its own configuration, so first check that every one of its databases can follow it",
         ),
-        backups: "first give the operator a bucket and its credentials; then set `spec.enableLogicalBackup: true`, or configure WAL-G in `spec.env`, which restarts every member",
+        backups: || {
+            Advice::from("give the operator a bucket and its credentials").then("set `spec.enableLogicalBackup: true`, or configure WAL-G in `spec.env`, which restarts every member")
+        },
         synchronous: "`spec.patroni.synchronous_node_count`",
+        without_standbys: Some(|| {
+            advice!["set ", Advice::edit("spec.patroni.synchronous_mode_strict", false)]
+        }),
+        vitals: Vitals {
+            memory_limit: Some("spec.resources.limits.memory"),
+            wal: Some(WalSettings {
+                parameters: &["spec.postgresql.parameters"],
+                volume_size: &["spec.volume.size"],
+                has_slots: |_| true,
+            }),
+            ..Vitals::NONE
+        },
         switchover: super::crunchy::SETTINGS.switchover,
-        is_switchover_command: true,
         separates: |_| None,
         versions: &["/postgresql/version"],
         ..Settings::WORKLOAD

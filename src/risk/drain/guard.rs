@@ -3,6 +3,7 @@
 use jiff::Timestamp;
 
 use super::DrainCheck;
+use crate::base::advice::{Advice, advice};
 use crate::base::request::Request;
 use crate::guard::judge::judge;
 use crate::guard::policy::{Enforcement, PolicySet};
@@ -52,7 +53,7 @@ impl<'i> Guard<'i> {
         let inventory = if is_switched { &self.switched } else { subject.inventory };
         if let Some(denial) = pods.iter().find_map(|pod| self.denial(*pod, inventory)) {
             let message = match switchover.filter(|_| !is_switched) {
-                Some(standby) => format!("{denial}: {}", subject.health.switchover(standby)),
+                Some(standby) => advice![denial, ": ", subject.health.switchover(standby)],
                 None => denial,
             };
             return check.block(message, true);
@@ -65,28 +66,31 @@ impl<'i> Guard<'i> {
             after.mark_unhealthy(&[pending]);
             if let Some(denial) = self.denial(next, &after) {
                 check.block(
-                    format!(
-                        "no other node can take {}, and then {denial}",
-                        inventory.pod(pending).name
-                    ),
+                    advice![
+                        format!(
+                            "no other node can take {}, and then ",
+                            inventory.pod(pending).name
+                        ),
+                        denial
+                    ],
                     false,
                 );
             }
         }
     }
 
-    fn denial(&self, pod: PodId, inventory: &Inventory) -> Option<String> {
+    fn denial(&self, pod: PodId, inventory: &Inventory) -> Option<Advice> {
         let pod = inventory.pod(pod);
         let request = Request::eviction(&pod.namespace, &pod.name)?;
         let verdict = judge(inventory, self.policies, &request, self.now);
         let violation = verdict.enforced(Enforcement::Deny).next()?;
-        Some(format!(
-            "the eviction of {}/{} is denied as {}: {}; {}",
+        let denial = format!(
+            "the eviction of {}/{} is denied as {}: {}",
             pod.namespace,
             pod.name,
             violation.reason.name(),
-            violation.message,
-            violation.remedy.lines().next().unwrap_or_default()
-        ))
+            violation.message
+        );
+        Some(Advice::from(denial).and(violation.remedy.gist()))
     }
 }

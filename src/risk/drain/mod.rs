@@ -15,6 +15,7 @@ use jiff::Timestamp;
 
 use super::scheduler::{Moves, Scheduler, is_evicted, is_instance_manager};
 use super::{Reason, Safety, Subject, acceptance};
+use crate::base::advice::Advice;
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::{Assessment, Health, VolumeHazard, is_cache, volume_hazard};
 use crate::model::inventory::{ACCEPT_RISK, DependencyRole, GroupId, Inventory, NodeId, PodId};
@@ -54,7 +55,7 @@ pub(crate) struct DrainCheck {
 
 /// A reason why a drain would harm a database, or never end.
 pub(crate) struct Obstacle {
-    pub(crate) message: String,
+    pub(crate) message: Advice,
     /// Whether it may end by itself.
     pub(crate) is_passing: bool,
 }
@@ -94,8 +95,8 @@ impl DrainCheck {
         self.outages.iter().map(|outage| outage.safety(inventory)).min().unwrap_or(Safety::Safe)
     }
 
-    fn block(&mut self, message: String, is_passing: bool) {
-        self.obstacles.push(Obstacle { message, is_passing });
+    fn block(&mut self, message: impl Into<Advice>, is_passing: bool) {
+        self.obstacles.push(Obstacle { message: message.into(), is_passing });
     }
 }
 

@@ -1,6 +1,7 @@
 //! Says whether a drain takes a database down. The answer is the one that its evictions get.
 
 use super::{DrainCheck, Drains, Outage};
+use crate::base::advice::{advice, command};
 use crate::model::assessment::{self, Assessment};
 use crate::model::inventory::{ACCEPT_RISK, PodId, Quorum};
 use crate::risk::loss::Harm;
@@ -61,16 +62,20 @@ impl Drains<'_> {
         let loses_data = evicted.iter().all(|pod| self.inventory.pod(*pod).claims.is_empty());
         if subject.is_degraded() || !self.is_accepted(subject, harm) {
             let way_out = if subject.is_degraded() {
-                "repair its other members first".to_owned()
+                "repair its other members first".into()
             } else if evicted.len() > 1 {
-                "have only one of them on the nodes that you drain; `firebreak risks --explain` says how to spread them".to_owned()
+                advice![
+                    "have only one of them on the nodes that you drain; ",
+                    command!("firebreak risks --explain"),
+                    " says how to spread them"
+                ]
             } else {
                 format!(
                     "first add members that replicate, with an operator or a chart, or accept its downtime with the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
                     harm.reason(Domain::Node).name()
-                )
+                ).into()
             };
-            let message = format!("{}: {description}; {way_out}", subject.group);
+            let message = advice![format!("{}: {description}; ", subject.group), way_out];
             check.block(message, subject.is_degraded());
             return false;
         }

@@ -1,6 +1,7 @@
 //! Checks that the switchover which a drain counts on can happen.
 
 use super::{Drains, Obstacle};
+use crate::base::advice::advice;
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{DependencyRole, PodId};
 use crate::risk::Subject;
@@ -41,7 +42,7 @@ impl Drains<'_> {
                 inventory.pod(primary).name,
                 causes.join(", and ")
             );
-            return Some(Obstacle { message, is_passing: true });
+            return Some(Obstacle { message: message.into(), is_passing: true });
         }
         let mut dependencies = subject.dependencies().map(|(_, dependency, _)| dependency);
         let plugin = dependencies.find(|own| {
@@ -49,16 +50,15 @@ impl Drains<'_> {
                 && left_after(own, inventory, |node| moves.is_drained(node)).is_some()
         })?;
         let pod = inventory.pod(*plugin.parts.first()?.pods.first()?);
-        let message = format!(
-            "{}: its switchover needs {}, which the drain takes too; first switch over with `{}`, or move the pod {}/{} to another node",
-            subject.group,
-            plugin.name,
-            subject
-                .health
-                .switchover(database.without(evicted).successor().or(standbys.first().copied())?),
-            pod.namespace,
-            pod.name
-        );
+        let standby = database.without(evicted).successor().or(standbys.first().copied())?;
+        let message = advice![
+            format!(
+                "{}: its switchover needs {}, which the drain takes too; first switch over with ",
+                subject.group, plugin.name
+            ),
+            subject.health.switchover(standby),
+            format!(", or move the pod {}/{} to another node", pod.namespace, pod.name)
+        ];
         Some(Obstacle { message, is_passing: false })
     }
 }

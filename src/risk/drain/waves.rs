@@ -9,6 +9,7 @@ use super::budgets::storage_system;
 use super::notes::MissingNodes;
 use super::{DrainCheck, Drains, Obstacle, Outage, Purpose};
 use crate::model::inventory::{GroupId, Node, NodeId, PodId};
+use crate::operators::Promotion;
 use crate::risk::scheduler::{Moves, is_evicted};
 use crate::risk::{Domain, Subject};
 
@@ -49,8 +50,7 @@ pub(crate) struct Switchover {
     pub(crate) group: GroupId,
     pub(crate) from: PodId,
     pub(crate) to: PodId,
-    pub(crate) instruction: String,
-    pub(crate) is_command: bool,
+    pub(crate) instruction: Promotion,
 }
 
 struct Planner<'d, 'i> {
@@ -176,7 +176,7 @@ impl Planner<'_, '_> {
         let mut blocked = self.order.blocked.keys().map(|id| inventory.node(*id));
         let first = blocked.find(|other| is_control_plane(other))?;
         (!is_control_plane(inventory.node(node))).then(|| Obstacle {
-            message: format!("the control plane comes first, and {} is blocked", first.name),
+            message: format!("the control plane comes first, and {} is blocked", first.name).into(),
             is_passing: false,
         })
     }
@@ -260,7 +260,6 @@ impl Planner<'_, '_> {
                     from: primary,
                     to,
                     instruction: subject.health.switchover(to),
-                    is_command: subject.has_switchover_command(to),
                 });
                 (primary, done) = (to, index + 1);
             }

@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 use super::layout::Layout;
 use super::{Action, Change, Remedy};
+use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::selector::LabelSelector;
 use crate::model::inventory::PodId;
 use crate::operators::DatabaseOperator;
 use crate::risk::Subject;
-use crate::risk::finding::THEN;
 
 /// Labels that identify the members of a database, and that no failover or upgrade changes.
 const STABLE_LABELS: [&str; 10] = [
@@ -188,7 +188,7 @@ impl<'a, 'i> Edits<'a, 'i> {
     }
 
     /// Returns the fix as a sentence and as data.
-    pub(super) fn finish(self, layout: Layout) -> (String, Remedy) {
+    pub(super) fn finish(self, layout: Layout) -> (Advice, Remedy) {
         let is_ready =
             !self.has_goal && (layout.prerequisites.is_empty() || self.subject.is_assumed);
         let resource = self.resource_change();
@@ -199,13 +199,12 @@ impl<'a, 'i> Edits<'a, 'i> {
         if self.restarts_members {
             action += "; this restarts every member, which interrupts writes";
         }
-        let first = layout.prerequisites.join(THEN);
-        let text = match (first.is_empty(), action.is_empty()) {
-            (true, true) => "its settings are right, but not in effect: check that its operator runs, and read its Events".to_owned(),
-            (true, false) => action,
-            (false, true) => first,
-            (false, false) => format!("first {first}{THEN}{action}"),
-        };
+
+        let mut text =
+            layout.prerequisites.iter().chain([&action]).fold(Advice::default(), Advice::then);
+        if text.is_empty() {
+            text = "its settings are right, but not in effect: check that its operator runs, and read its Events".into();
+        }
         let changes = resource.into_iter().chain(self.others).filter(|_| is_ready).collect();
         (
             text,

@@ -1,19 +1,20 @@
 //! States what a fix has to achieve, where no patch is known to do it.
 
 use super::Need;
+use crate::base::advice::Advice;
 use crate::chaos::Mode;
 use crate::risk::loss::Harm;
 use crate::risk::{Domain, Subject};
 
 const VOLUMES: &str = "a member whose volume cannot follow needs a new one, or it stays Pending";
 
-pub(super) fn describe(subject: &Subject<'_>, need: &Need) -> String {
+pub(super) fn describe(subject: &Subject<'_>, need: &Need) -> Advice {
     let needs_members =
         subject.lose_drawn(&[(subject.healthy.clone(), Mode::One)]).harm > Some(Harm::StallsWrites);
-    match need {
+    let goal = match need {
         Need::Survive { voters, .. } if needs_members => more_members(subject, voters.as_deref()),
         Need::OneEviction if needs_members && subject.healthy.len() < 3 => {
-            format!("{}; then allow one eviction at a time", more_members(subject, None))
+            return Advice::from(more_members(subject, None)).then("allow one eviction at a time");
         }
         Need::OneEviction => "have exactly one PodDisruptionBudget select each member, and allow one eviction at a time; if an operator owns a budget, change it there".to_owned(),
         Need::Survive { domain: Domain::Region, .. } => {
@@ -29,7 +30,8 @@ pub(super) fn describe(subject: &Subject<'_>, need: &Need) -> String {
             if *domain == Domain::Node { subject.group.size } else { subject.group.size.min(3) },
             domain.name()
         ),
-    }
+    };
+    goal.into()
 }
 
 fn more_members(subject: &Subject<'_>, voters: Option<&str>) -> String {

@@ -17,6 +17,7 @@ use serde_json::Value;
 use super::finding::Findings;
 use super::scheduler::Scheduler;
 use super::{Copies, Domain, Reason, Subject, budgets, placement};
+use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::model::inventory::{DisruptionBudget, Inventory, Origin, Quorum};
 use edits::Edits;
@@ -123,7 +124,7 @@ impl Fixer<'_, '_> {
     }
 
     /// Returns the text and the data of a plan, if it ends the finding wherever new pods may land.
-    fn verify(&self, plan: Plan, reason: Reason) -> Option<(String, Remedy)> {
+    fn verify(&self, plan: Plan, reason: Reason) -> Option<(Advice, Remedy)> {
         let subject = self.subject;
         let mut edits = Edits::new(subject);
         edits.resize(plan.size)?;

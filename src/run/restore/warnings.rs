@@ -4,6 +4,7 @@ use super::job::has_server;
 use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::policy::GROUP;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::request::User;
 use crate::chaos::{Permission, ReferencedObjects, is_granted_on};
@@ -27,16 +28,16 @@ pub(crate) fn warnings(
     spec: &SanctionedExperimentSpec,
     namespace: &str,
     rbac: &ReferencedObjects,
-) -> Vec<String> {
+) -> Vec<Advice> {
     let mut warnings = missing_roles(spec, namespace, rbac).unwrap_or_default();
     if checks_nothing(spec) {
         warnings.push(
-            "the drill has no assertion, probe or server, so it proves only that its Job exits with 0".to_owned(),
+            "the drill has no assertion, probe or server, so it proves only that its Job exits with 0".into(),
         );
     }
     let method = spec.restore().zip(spec.database.as_ref());
     let drill = method.and_then(|(restore, database)| restore.method(database)?.drill());
-    warnings.extend(drill.and_then(|drill| drill.caveat).map(str::to_owned));
+    warnings.extend(drill.and_then(|drill| drill.caveat).map(Advice::from));
     warnings
 }
 
@@ -46,26 +47,22 @@ pub(crate) fn missing_roles(
     spec: &SanctionedExperimentSpec,
     namespace: &str,
     rbac: &ReferencedObjects,
-) -> Option<Vec<String>> {
+) -> Option<Vec<Advice>> {
     let restore = spec.restore()?;
     let account = installed_account(rbac)?;
     let mut missing = Vec::new();
     // Only `firebreak-restores` has this permission, so it stands for the role.
     let record = Permission::new("patch", GROUP, "restoretests", Some(namespace));
     if !is_granted_on(&account, &record, None, rbac)? {
-        missing.push(format!(
-            "firebreak may not run drills in namespace {namespace}; {}",
-            crate::run::enabling::advice(namespace)
-        ));
+        let lack = Advice::from(format!("firebreak may not run drills in namespace {namespace}"));
+        missing.push(lack.and(crate::run::enabling::advice(namespace)));
     }
     let login = login(restore, spec, namespace);
     if let Some(SqlLogin { secret, .. }) = &login
         && !may_read_secret("get", namespace, secret, rbac)?
     {
-        missing.push(format!(
-            "firebreak may not get Secret {secret} for the queries; {}",
-            crate::run::enabling::advice(namespace)
-        ));
+        let lack = Advice::from(format!("firebreak may not get Secret {secret} for the queries"));
+        missing.push(lack.and(crate::run::enabling::advice(namespace)));
     }
     Some(missing)
 }

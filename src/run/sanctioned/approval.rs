@@ -2,6 +2,7 @@
 
 use super::APPROVED_ANNOTATION;
 use crate::api::experiment::sanctioned::{ApprovalPolicy, SanctionedExperimentSpec};
+use crate::base::advice::{Command, command};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
 
@@ -18,15 +19,12 @@ pub(super) fn approved(object: &Object, spec: &SanctionedExperimentSpec) -> bool
 
 /// Returns the command that approves an experiment, if it has `approval: Once` and its current
 /// generation is not approved.
-pub(crate) fn approval_command(experiment: &Object) -> Option<String> {
+pub(crate) fn approval_command(experiment: &Object) -> Option<Command> {
     let it = experiment.reference();
     let generation = experiment.generation()?.to_string();
     let is_needed = experiment.at(&["spec", "approval"])? == "Once"
         && experiment.annotation(APPROVED_ANNOTATION) != Some(&generation);
     is_needed.then(|| {
-        format!(
-            "kubectl annotate --overwrite sanctionedexperiment {} --namespace {} {APPROVED_ANNOTATION}={generation} --field-manager {FIELD_MANAGER}",
-            it.name, it.namespace
-        )
+        command!("kubectl annotate --overwrite sanctionedexperiment {} --namespace {} {}={} --field-manager {}", it.name, it.namespace, APPROVED_ANNOTATION, generation, FIELD_MANAGER)
     })
 }

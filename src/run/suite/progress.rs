@@ -131,7 +131,7 @@ impl DatabaseProgress {
     pub(super) fn hold(&mut self) -> bool {
         if let Some(cell) = self.steps.iter().find(|cell| cell.state == ProofState::Failing) {
             let message = format!(
-                "step {} failed; to continue, run `firebreak resume {}/{}`",
+                "step {} failed; to continue, resume the experiment {}/{}",
                 cell.name, self.namespace, cell.experiment
             );
             self.set(ProofState::Failing, Some((cell.reason.clone().unwrap_or_default(), message)));
@@ -316,7 +316,7 @@ impl Planner<'_> {
             return Err(cause);
         }
         if let Some(command) = approval_command(experiment) {
-            return fail("NotApproved", format!("approve it with: {command}"));
+            return fail("NotApproved", format!("approve it with: {}", command.plain()));
         }
         match self.compile(experiment) {
             Ok(compiled) if compiled.spec.suspend || experiment.is_terminating() => {

@@ -4,6 +4,7 @@ use super::existing::ChaosObject;
 use super::remains::{Remains, affected_pods};
 use super::stop::StopMethod;
 use crate::api::stop::StopState;
+use crate::base::advice::Command;
 
 /// The result of asking for an object to be stopped.
 #[derive(Debug, Clone, PartialEq)]
@@ -91,8 +92,8 @@ impl StopError {
     pub(super) fn describe(
         &self,
         chaos: &ChaosObject<'_>,
-        request: Option<String>,
-    ) -> (StopState, String, Option<String>) {
+        request: Option<Command>,
+    ) -> (StopState, String, Option<Command>) {
         let deletion = || Some(StopMethod::Delete.command(chaos.reference()));
         let command = match self.kind {
             StopErrorKind::Transient | StopErrorKind::Permanent => request,

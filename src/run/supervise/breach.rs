@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use super::existing::{ChaosObject, ExistingChaos};
 use crate::api::policy::BreachAction;
 use crate::api::reason_traits::BreachWhen;
+use crate::base::advice::Advice;
 use crate::base::object::ObjectRef;
 use crate::base::request::{Request, User};
 use crate::chaos::{self, Action, Experiment};
@@ -185,7 +186,8 @@ impl Baseline {
                 && !self.lacks_primary(violation)
         });
         // The remedies are for an object that has not been created yet.
-        let without_remedy = |it| Violation { field: String::new(), remedy: String::new(), ..it };
+        let without_remedy =
+            |it| Violation { field: String::new(), remedy: Advice::default(), ..it };
         violations.into_iter().map(without_remedy).collect()
     }
 }

@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use super::existing::{ChaosObject, ExistingChaos};
 use super::stop::{STOPPED_BY, StopCause, StopMethod};
+use crate::base::advice::{advice, command};
 use crate::base::gitops::Deployer;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
@@ -58,9 +59,12 @@ pub(crate) fn hold(request: &Request, inventory: &Inventory) -> Option<Hold> {
     let ObjectRef { kind, namespace, name, .. } = &request.target;
     Some(Hold {
         patch: json_patch::diff(sent.value(), &held),
-        warning: format!(
-            "a sync does not start {kind} {namespace}/{name}; to start it, run `firebreak resume {kind}/{namespace}/{name}`. It is {state}"
-        ),
+        warning: advice![
+            format!("a sync does not start {kind} {namespace}/{name}; to start it, run "),
+            command!("firebreak resume {}/{}/{}", kind, namespace, name),
+            format!(". It is {state}")
+        ]
+        .plain(),
     })
 }
 

@@ -1,9 +1,8 @@
 //! What is left of chaos that was asked to stop, and the command that ends it without its tool.
 
 use super::existing::ChaosObject;
-use super::stop::kubectl_name;
+use crate::base::advice::{Command, command};
 use crate::base::object::{Object, escape_to_one_line};
-use crate::base::shell::shell_quote;
 use crate::chaos::{self, PodRules, STOP_LABEL};
 use crate::run::tool::chaos_mesh;
 
@@ -13,7 +12,7 @@ pub(super) struct Remains {
     /// Continues a sentence such as "paused, but".
     pub(super) description: String,
     /// `None` if only the tool can go on.
-    pub(super) command: Option<String>,
+    pub(super) command: Option<Command>,
 }
 
 impl Remains {
@@ -21,9 +20,13 @@ impl Remains {
         let object = chaos.object;
         let reference = chaos.reference();
         let by_label = |kinds: &str, key: &str, value: &str| {
-            let namespace = shell_quote(&reference.namespace);
-            let selector = shell_quote(&format!("{key}={value}"));
-            Some(format!("kubectl delete {kinds} -n {namespace} -l {selector}"))
+            Some(command!(
+                "kubectl delete {} -n {} -l {}={}",
+                kinds,
+                reference.namespace,
+                key,
+                value
+            ))
         };
         if let Some(rules) = PodRules::of(object) {
             return Self::of_rules(object, rules);
@@ -42,7 +45,7 @@ impl Remains {
             }
             ("batch", "Job") => (UNCONFIRMED, by_label("pod", "job-name", &reference.name)),
             ("chaos-mesh.org", "Workflow") if !object.is_terminating() => {
-                (UNCONFIRMED, Some(format!("kubectl delete {}", kubectl_name(reference))))
+                (UNCONFIRMED, Some(command!("kubectl delete").object(reference)))
             }
             ("chaos-mesh.org", _) => return Self::of_experiment(chaos),
             _ => (UNCONFIRMED, None),
@@ -65,10 +68,11 @@ impl Remains {
             (None, Some(patch)) => (
                 "its rules are still in effect on the pod, and no live experiment will remove them"
                     .to_owned(),
-                Some(format!(
-                    "kubectl patch {} --type merge -p '{patch}'",
-                    kubectl_name(object.reference())
-                )),
+                Some(
+                    command!("kubectl patch")
+                        .object(object.reference())
+                        .append(command!("--type merge -p {}", patch)),
+                ),
             ),
             (None, None) => {
                 ("Chaos Mesh has not yet removed its rules from the pod".to_owned(), None)

@@ -12,9 +12,9 @@ use super::remains::affected_pods;
 use super::sidecars::is_stuck_pod;
 use super::stop::STOPPED_BY;
 use crate::api::stop::{StopState, StoppedObject};
+use crate::base::advice::{Command, Shell, command};
 use crate::base::object::Object;
 use crate::base::request::Request;
-use crate::base::shell::shell_quote;
 use crate::chaos;
 use crate::guard::judge::{Decision, Verdict, judge};
 use crate::guard::policy::{PolicySet, overrides};
@@ -29,18 +29,13 @@ const TOOL_TIMEOUT: SignedDuration = SignedDuration::from_secs(30);
 pub(crate) const SHORT_GRACE_SECONDS: u32 = 30;
 
 /// Returns the command with which a user who may not delete a pod has the server do that.
-pub(crate) fn delete_by_server_command(namespace: &str, name: &str) -> String {
-    format!("firebreak stop --delete-pod {}", shell_quote(&format!("{namespace}/{name}")))
+pub(crate) fn delete_by_server_command(namespace: &str, name: &str) -> Command {
+    command!("firebreak stop --delete-pod {}/{}", namespace, name)
 }
 
-pub(crate) fn delete_command(namespace: &str, name: &str, has_stuck_sidecar: bool) -> String {
-    let grace = if has_stuck_sidecar {
-        format!(" --grace-period={SHORT_GRACE_SECONDS}")
-    } else {
-        String::new()
-    };
-    let name = shell_quote(&format!("pod/{name}"));
-    format!("kubectl delete {name} -n {}{grace}", shell_quote(namespace))
+pub(crate) fn delete_command(namespace: &str, name: &str, has_stuck_sidecar: bool) -> Command {
+    command!("kubectl delete pod/{} -n {}", name, namespace)
+        .switch(&format!("--grace-period={SHORT_GRACE_SECONDS}"), has_stuck_sidecar)
 }
 
 /// Returns the pods whose deletion a stop advises now, for all chaos that has been asked to end and for
@@ -76,6 +71,8 @@ pub(crate) struct Overdue<'c, 'a> {
 struct Step {
     /// The pod to delete now.
     pod: Option<PodId>,
+    /// The override without which the guard would deny that.
+    lift: Option<Command>,
     sentence: String,
 }
 
@@ -143,11 +140,14 @@ impl Overdue<'_, '_> {
             for sentence in sentences {
                 entry.message = format!("{}; {sentence}", entry.message);
             }
-            let commands = steps.iter().filter_map(|step| step.pod).map(|id| {
-                let pod = inventory.pod(id);
-                delete_command(&pod.namespace, &pod.name, stuck.contains(&id))
+            let commands = steps.iter().flat_map(|step| {
+                let deletion = step.pod.map(|id| {
+                    let pod = inventory.pod(id);
+                    delete_command(&pod.namespace, &pod.name, stuck.contains(&id))
+                });
+                step.lift.clone().into_iter().chain(deletion)
             });
-            entry.command = commands.reduce(|all, next| format!("{all} && {next}"));
+            entry.set_command(commands.reduce(|all, next| all.shell(Shell::And).append(next)));
             advised.extend(steps.iter().filter_map(|step| step.pod));
         }
         advised
@@ -177,7 +177,7 @@ impl Overdue<'_, '_> {
                 |database| matches!(&database.writer, Writer::Known(pods) if pods.contains(pod)),
             )
         };
-        let wait = |sentence| Step { pod: None, sentence };
+        let wait = |sentence| Step { pod: None, lift: None, sentence };
         let next = affected
             .iter()
             .min_by_key(|pod| (is_healthy(pod), is_primary(pod), self.is_denied(**pod, inventory)));
@@ -197,8 +197,9 @@ impl Overdue<'_, '_> {
             ));
         }
         let mut cost = self.cost(next, inventory);
-        if self.is_denied(next, inventory) {
-            cost = format!("{cost}; so first run `{}`", overrides::command(group, false));
+        let lift = self.is_denied(next, inventory).then(|| overrides::command(group, false));
+        if lift.is_some() {
+            cost += "; so the command first creates an override";
         }
         let rest = match affected.len() - 1 {
             0 => String::new(),
@@ -208,6 +209,7 @@ impl Overdue<'_, '_> {
         };
         Step {
             pod: Some(next),
+            lift,
             sentence: format!("deleting {name} ends the fault in it, {cost}{rest}"),
         }
     }

@@ -2,8 +2,8 @@
 
 use crate::api::experiment::status::{ExperimentRunStatus, RunPhase, UndoAction, UndoStatus};
 use crate::api::stop::{StopState, StoppedObject};
+use crate::base::advice::{Command, Shell, command};
 use crate::base::object::ObjectRef;
-use crate::base::shell::shell_quote;
 
 /// Describes a run in the scope of a stop. `objects` are the chaos objects in that scope: a fault
 /// that has one ends with it, even while the controller is down.
@@ -31,19 +31,20 @@ pub(crate) fn progress(
     // These are the controller's own requests, so they do no harm if it gets there first.
     let reverts = status.undo.iter().filter(|undo| !undo.done).filter_map(revert_command);
     let command = reverts
-        .reduce(|all, next| format!("{all} && {next}"))
+        .reduce(|all, next| all.shell(Shell::And).append(next))
         .filter(|_| state != StopState::Stopped);
     StoppedObject::new(run, state, message.to_owned(), command)
 }
 
-fn revert_command(undo: &UndoStatus) -> Option<String> {
+fn revert_command(undo: &UndoStatus) -> Option<Command> {
     match undo.what {
-        UndoAction::Uncordon => Some(format!("kubectl uncordon {}", shell_quote(&undo.name))),
+        UndoAction::Uncordon => Some(command!("kubectl uncordon {}", undo.name)),
         UndoAction::Scale => {
-            let workload = shell_quote(&format!("{}/{}", undo.kind.to_lowercase(), undo.name));
-            Some(format!(
-                "kubectl scale {workload} -n {} --replicas={}",
-                shell_quote(&undo.namespace),
+            let workload = format!("{}/{}", undo.kind.to_lowercase(), undo.name);
+            Some(command!(
+                "kubectl scale {} -n {} --replicas={}",
+                workload,
+                undo.namespace,
                 undo.replicas?
             ))
         }

@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use jiff::tz::{Offset, TimeZone};
 
 use super::existing::{ChaosObject, ExistingChaos};
-use super::stop::kubectl_name;
+use crate::base::advice::{Shell, advice, command};
 use crate::base::calendar::{Dialect, Schedule};
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::Lifetime;
@@ -98,11 +98,15 @@ fn violation(schedule: &Object, tick: Timestamp) -> Violation {
         "the Schedule has created no run for its tick at {tick}; Chaos Mesh does not retry a run \
          that was denied or failed"
     );
-    let remedy = format!(
-        "firebreak restarts it for its next tick; if that fails, restart it with `kubectl annotate {} --overwrite restarted-at=$(date +%s)`, which starts \
-         one run at once; after 100 missed ticks, also set spec.startingDeadlineSeconds",
-        kubectl_name(schedule.reference())
-    );
+    let restart = command!("kubectl annotate")
+        .object(schedule.reference())
+        .args(["--overwrite", "restarted-at="])
+        .shell(Shell::Time);
+    let remedy = advice![
+        "firebreak restarts it for its next tick; if that fails, restart it with ",
+        restart,
+        ", which starts one run at once; after 100 missed ticks, also set spec.startingDeadlineSeconds"
+    ];
     Violation {
         enforcement: Enforcement::Warn,
         remedy,

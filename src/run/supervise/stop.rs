@@ -6,10 +6,10 @@ use super::attempt::Attempt;
 use super::existing::{ChaosObject, ExistingChaos, has_running_pods};
 use super::remains::Remains;
 use crate::api::stop::{StopState, StoppedObject};
+use crate::base::advice::{Command, command};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::identity::AUTHOR;
 use crate::base::object::{Object, ObjectRef};
-use crate::base::shell::shell_quote;
 use crate::chaos::{self, Lifetime, PodRules, STOP_LABEL, Tool};
 use crate::model::inventory::STOPPED_BY_STOP;
 use crate::model::inventory::is_finished;
@@ -77,7 +77,7 @@ pub(crate) enum StopMethod {
     Manual {
         why: &'static str,
         /// Arguments of the kubectl command, before and after the object.
-        command: [&'static str; 2],
+        command: (&'static str, Option<&'static str>),
     },
 }
 
@@ -115,13 +115,13 @@ impl StopMethod {
             ("", "Pod") if chaos.object.label(STOP_LABEL).is_some() => Self::Delete,
             _ if chaos.tool() == Some(Tool::KubeMonkey) => manual(
                 "kube-monkey kills its pods while it is enrolled",
-                ["label", " kube-monkey/enabled-"],
+                ("label", Some("kube-monkey/enabled-")),
             ),
             ("apps", "Deployment" | "ReplicaSet" | "StatefulSet") => manual(
                 "firebreak does not scale workloads that it did not create",
-                ["scale", " --replicas=0"],
+                ("scale", Some("--replicas=0")),
             ),
-            _ => manual("firebreak does not delete this kind", ["delete", ""]),
+            _ => manual("firebreak does not delete this kind", ("delete", None)),
         }
     }
 
@@ -166,23 +166,22 @@ impl StopMethod {
     }
 
     /// Returns the kubectl command that stops an object.
-    pub(crate) fn command(&self, it: &ObjectRef) -> String {
-        let object = kubectl_name(it);
+    pub(crate) fn command(&self, object: &ObjectRef) -> Command {
+        let kubectl = |verb: &str| command!("kubectl {}", verb).object(object);
         match self {
-            Self::Set(Switch { path: ["metadata", _, key], .. }) => {
-                format!(
-                    "kubectl annotate {object} --overwrite {key}=true --field-manager {FIELD_MANAGER}"
-                )
-            }
+            Self::Set(Switch { path: ["metadata", _, key], .. }) => kubectl("annotate")
+                .append(command!("--overwrite {}=true --field-manager {}", key, FIELD_MANAGER)),
             Self::Set(switch) => {
                 let mut patch = json!({});
                 set_at(&mut patch, switch.path, switch.stopped.clone());
-                format!(
-                    "kubectl patch {object} --type merge -p '{patch}' --field-manager {FIELD_MANAGER}"
-                )
+                kubectl("patch").append(command!(
+                    "--type merge -p {} --field-manager {}",
+                    patch,
+                    FIELD_MANAGER
+                ))
             }
-            Self::Delete | Self::Await => format!("kubectl delete {object}"),
-            Self::Manual { command: [verb, rest], .. } => format!("kubectl {verb} {object}{rest}"),
+            Self::Delete | Self::Await => kubectl("delete"),
+            Self::Manual { command: (verb, rest), .. } => kubectl(verb).args(rest),
         }
     }
 
@@ -224,13 +223,13 @@ impl StopMethod {
 pub(crate) fn restart_command(
     chaos: &ChaosObject<'_>,
     existing: &ExistingChaos<'_>,
-) -> Option<String> {
+) -> Option<Command> {
     let object = chaos.object;
     let ObjectRef { kind, namespace, name, .. } = chaos.reference();
     let has_parent = existing.parent(chaos).is_some() || object.label(RUN_UID_LABEL).is_some();
     let is_over = object.is_terminating() || object.is("batch", "Job") && is_finished(object);
     StopMethod::of(chaos).resume_patch(object)?;
-    (!has_parent && !is_over).then(|| format!("firebreak resume {kind}/{namespace}/{name}"))
+    (!has_parent && !is_over).then(|| command!("firebreak resume {}/{}/{}", kind, namespace, name))
 }
 
 /// Returns the merge patch that restarts an object, if it is paused and can be restarted by itself.
@@ -241,16 +240,6 @@ pub(crate) fn restart_patch(
     let method = StopMethod::of(chaos);
     restart_command(chaos, existing)?;
     method.is_requested(chaos.object).then(|| method.resume_patch(chaos.object))?
-}
-
-/// Returns the arguments that name an object to kubectl, quoted for a shell if necessary.
-pub(crate) fn kubectl_name(it: &ObjectRef) -> String {
-    let resource = format!("{}.{}", it.kind.to_lowercase(), it.group);
-    let object = shell_quote(&format!("{}/{}", resource.trim_end_matches('.'), it.name));
-    match it.namespace.as_str() {
-        "" => object,
-        namespace => format!("{object} -n {}", shell_quote(namespace)),
-    }
 }
 
 fn is_instant(chaos: &ChaosObject<'_>) -> bool {

@@ -47,6 +47,7 @@ fn export(metrics: &Metrics, inventory: &Inventory, now: Timestamp) {
     if inventory.unavailable().is_none() || inventory.groups().len() > 0 {
         metrics.replace(&FAMILIES, &samples(inventory, now));
         metrics.replace_with_ones(Family::BackupProblem, &problems(inventory, now));
+        metrics.replace_with_ones(Family::DatabaseClaim, &claims(inventory));
         metrics.replace_with_ones(Family::ReleasedVolume, &released_volumes(inventory, now));
     }
 }
@@ -113,6 +114,15 @@ fn samples(inventory: &Inventory, now: Timestamp) -> Vec<Sample> {
     let mut seen = BTreeSet::new();
     all.retain(|it| seen.insert((it.family as usize, it.labels.clone())));
     all
+}
+
+fn claims(inventory: &Inventory) -> Vec<Vec<String>> {
+    let mut all = BTreeSet::new();
+    for (id, group) in inventory.groups().filter(|(_, group)| !group.is_scratch) {
+        let volumes = inventory.data(id).into_iter().flat_map(|data| &data.volumes);
+        all.extend(volumes.map(|volume| labels(group, &[&volume.claim])));
+    }
+    all.into_iter().collect()
 }
 
 fn database_samples(database: Assessment<'_>) -> Vec<Sample> {

@@ -23,6 +23,7 @@ use crate::api::common::condition::Condition;
 use crate::api::policy::BlastRadiusPolicyStatus;
 use crate::api::policy::exemption::{ExemptionSpec, ExemptionState};
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::advice::Destination;
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
 use crate::cluster::k8s::view::ViewSource;
@@ -265,7 +266,7 @@ fn selects_nothing_condition(
     if inventory.unavailable().is_some() {
         return before.iter().find(|it| it.type_ == SELECTS_NOTHING).cloned();
     }
-    let message = lint(policy, &[], inventory).pop()?.message;
+    let message = lint(policy, &[], inventory).pop()?.message.sentence(Destination::CURRENT);
     Some(Condition::with_status(
         SELECTS_NOTHING,
         true,
@@ -286,7 +287,8 @@ fn exemption_warnings(exemption: &Object, view: &View) -> Value {
         return stored_warnings(exemption);
     }
     let lints = lint(exemption, &[&view.policies], &view.inventory);
-    let messages: Vec<String> = lints.into_iter().map(|it| it.message).collect();
+    let messages: Vec<String> =
+        lints.into_iter().map(|it| it.message.sentence(Destination::CURRENT)).collect();
     json!(Some(messages).filter(|it| !it.is_empty()))
 }
 

@@ -4,6 +4,7 @@ use kube::api::{ApiResource, DynamicObject, GroupVersionKind};
 use kube::{Api, Client};
 use serde_json::Value;
 
+use crate::base::advice::{Command, command};
 use crate::cluster::k8s::dynamic::with_timeout;
 use crate::server::manifests::{NAME, PODS_GUARD_NAME, data_guard};
 
@@ -22,7 +23,9 @@ pub(crate) const CONFIGURATIONS: [(&str, &str); 5] = [
 /// Name of the match condition that no request meets. Conditions are merged by name, so applying the
 /// manifests again leaves it in place.
 pub(crate) const LIFTED: &str = "lifted-by-an-administrator";
-pub(crate) const RESTORE_COMMAND: &str = "firebreak exempt --webhooks restore";
+pub(crate) fn restore_command() -> Command {
+    command!("firebreak exempt --webhooks restore")
+}
 
 pub(crate) fn api(client: &Client, kind: &str) -> Api<DynamicObject> {
     let kind = GroupVersionKind::gvk("admissionregistration.k8s.io", "v1", kind);

@@ -255,7 +255,7 @@ impl ReplayInputs {
         let request = &self.request;
         let now = self.now;
         let context = Context::new(Occasion::Replay, &view.inventory, &view.policies);
-        let alone = admit(context, request, now).verdict;
+        let alone = admit(context, request, now);
         // A request that is denied anyway reserves nothing, so other reservations are not
         // consulted.
         if self.others.is_empty() || alone.decision == Decision::Deny {

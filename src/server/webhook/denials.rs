@@ -193,6 +193,7 @@ pub(crate) fn denial_record(
             .filter(|it| !it.is_empty())
             .collect(),
         message: messages.join("; "),
+        remedy: verdict.remedy(violations).into(),
     })
 }
 

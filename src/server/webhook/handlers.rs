@@ -27,15 +27,15 @@ use crate::admit::view::View;
 use crate::admit::{Context, Occasion, admit, own_object};
 use crate::api::history::intervention::Intervention;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::advice::Advice;
 use crate::base::request::Request;
 use crate::cluster::k8s::view::ViewSource;
 use crate::cluster::k8s::{Clock, probe_secrets, review};
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::cluster::telemetry::{logging, metrics, traces};
-use crate::guard::judge::{Decision, Verdict, deny_under_policies};
+use crate::guard::judge::{Decision, Guard, Verdict, deny_under_policies};
 use crate::guard::ledger::Reservation;
 use crate::guard::policy::Reason;
-use crate::guard::{deletion, update};
 use crate::server::recording::{JudgeInputs, Recorder, VerdictInputs};
 
 /// State of the validating webhook.
@@ -150,7 +150,7 @@ impl ValidatingWebhook {
                 // Whoever changes the probes has just been found to be allowed to read their Secrets.
                 if verdict.decision != Decision::Deny && changes_probes(request) {
                     let missing = probe_secrets::missing(&lookups.client, object, &view.inventory);
-                    verdict.warnings.extend(Box::pin(missing).await);
+                    verdict.warnings.extend(Box::pin(missing).await.into_iter().map(Advice::from));
                 }
             }
             // A policy without warnings does not depend on the cluster, so its recording can be replayed.
@@ -174,16 +174,15 @@ impl ValidatingWebhook {
             return (verdict, VerdictInputs { now, judged: Err("the cache lacked the pod") });
         }
         let mut verdict = first_verdict(request, lookups, &mut view, now).await;
-        if deletion::is_about_data(request, &verdict, &view.inventory, &view.policies) {
+        if verdict.is_by(Guard::Data) {
             let judged =
                 JudgedRequest { instead: None, view: &view, request, verdict: &verdict, now };
             let verdict = Box::pin(self.reserve_and_record(judged, lookups, deadline)).await;
             let judged = Err("the verdict depends on volumes, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
         }
-        if update::is_about_harm(request, &verdict, &view.inventory)
-            || guard_removal(&view, request).is_some()
-        {
+        let takes_members = verdict.assessment.is_some();
+        if verdict.is_by(Guard::Updates) && !takes_members || verdict.is_by(Guard::Installation) {
             let judged =
                 Err("the verdict depends on nodes, volumes and backups, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
@@ -308,7 +307,7 @@ async fn first_verdict(
         *view = completed;
         verdict = view.admit(request, now);
     }
-    verdict.warnings.extend(warning);
+    verdict.warnings.extend(warning.map(Advice::from));
     verdict
 }
 
@@ -324,7 +323,7 @@ fn own_verdict(request: &Request, views: &dyn ViewSource, now: jiff::Timestamp) 
         alongside: &backups.defaults_objects().collect::<Vec<_>>(),
         ..Context::new(Occasion::Apply, &view.inventory, &view.policies)
     };
-    admit(context, request, now).verdict
+    admit(context, request, now)
 }
 
 /// Returns the router for `POST /validate`.

@@ -7,6 +7,7 @@ use tokio::time::Instant;
 
 use super::reservations::JudgedRequest;
 use crate::admit::view::View;
+use crate::base::advice::Advice;
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::{Ledger, Reservation};
 use crate::guard::policy::{Reason, override_command};
@@ -77,9 +78,9 @@ pub(super) fn denial_without_reservation(
     let mut denial =
         deny_under_policies(&view.policies, request, Reason::ReservationFailed, &message);
     for violation in &mut denial.violations {
-        violation.remedy = format!(
-            "retry; if that does not end, on-call or an administrator can run this, and then remove one member at a time\n  {}",
-            override_command(group, request.target.kind == CLAIM)
+        violation.remedy = Advice::run(
+            "retry; if that does not end, on-call or an administrator can run this, and then remove one member at a time",
+            override_command(group, request.target.kind == CLAIM),
         );
     }
     Some(denial)

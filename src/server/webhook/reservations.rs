@@ -375,7 +375,7 @@ impl JudgedRequest<'_> {
             let warning = format!(
                 "cannot determine whether the object belongs to an admitted experiment: {message}"
             );
-            verdict.warnings.push(warning);
+            verdict.warnings.push(warning.into());
             return verdict;
         }
         let reason = Reason::ReservationFailed;

@@ -8,6 +8,7 @@ use tokio::time::Instant;
 
 use super::deadline::within;
 use crate::api::policy::GROUP;
+use crate::base::advice::{advice, command};
 use crate::base::request::Request;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::stored_runs::{EMERGENCY_STOP, list_all};
@@ -55,7 +56,7 @@ pub(super) fn denial_if_unknown(request: &Request, inventory: &Inventory) -> Opt
     let message =
         format!("an EmergencyStop may be in force, because they cannot be listed: {error}");
     let violation = Violation {
-        remedy: "run `firebreak doctor`, which prints the fix".to_owned(),
+        remedy: advice!["run ", command!("firebreak doctor"), ", which prints the fix"],
         ..policy_independent(Reason::InventoryUnavailable, &message)
     };
     Some(Verdict::of(request, vec![violation]))

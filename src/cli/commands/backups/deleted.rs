@@ -3,13 +3,14 @@
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use anyhow::{anyhow, ensure};
+use anyhow::{anyhow, bail, ensure};
 use jiff::Timestamp;
 use serde::Serialize;
 use serde_json::Value;
 
 use super::BackupsArgs;
 use crate::api::history::deletion::DeletionRecord;
+use crate::base::advice::{AdvisedError, Destination, advice, command};
 use crate::base::calendar::format_age;
 use crate::base::object::escape_to_one_line;
 use crate::cli::inputs::records::Records;
@@ -114,10 +115,13 @@ impl BackupsArgs {
         self.note_freed_volumes(&mut found);
         let found: Vec<&DeletionRecord> = found.iter().collect();
         if let Some(name) = &self.name {
-            ensure!(
-                !found.is_empty(),
-                "no deletion of {name} is on record; `firebreak backups --deleted` lists all"
-            );
+            if found.is_empty() {
+                bail!(AdvisedError(advice![
+                    format!("no deletion of {name} is on record; "),
+                    command!("firebreak backups --deleted"),
+                    " lists all"
+                ]));
+            }
         }
         // Without the history, only one namespace was searched, and perhaps not the one that the user means.
         ensure!(
@@ -138,9 +142,9 @@ impl BackupsArgs {
             }
             TableFormat::Text | TableFormat::Wide => {
                 let text = if name.is_some() {
-                    details(&found, &states)?
+                    details(&found, &states, &self.cluster.destination())?
                 } else {
-                    table(&found, &states, now)
+                    table(&found, &states, now, &self.cluster.destination())
                 };
                 write_sanitized(out, |out| write!(out, "{text}"))?;
             }
@@ -168,7 +172,12 @@ async fn present_state(client: &DynamicClient, uid: &str) -> Option<&'static str
     Some(if exists { "still exists" } else { "gone" })
 }
 
-fn table(records: &[&DeletionRecord], states: &States<'_>, now: Timestamp) -> String {
+fn table(
+    records: &[&DeletionRecord],
+    states: &States<'_>,
+    now: Timestamp,
+    destination: &Destination,
+) -> String {
     if records.is_empty() {
         return "No deletion is on record. firebreak records them while its guard on deletions is on.\n".to_owned();
     }
@@ -213,13 +222,24 @@ fn table(records: &[&DeletionRecord], states: &States<'_>, now: Timestamp) -> St
     let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).collect();
     let mut text = columns::table(&rows);
     if columns::has_headers() {
-        text += "\n`firebreak backups --deleted NAMESPACE/NAME` prints what a restore needs, and `firebreak undelete NAMESPACE/NAME` does it.\n";
+        text += &advice![
+            "\n",
+            command!("firebreak backups --deleted NAMESPACE/NAME"),
+            " prints what a restore needs, and ",
+            command!("firebreak undelete NAMESPACE/NAME"),
+            " does it.\n"
+        ]
+        .text(destination);
     }
     text
 }
 
 /// Renders the records of one name as YAML comments, followed by the objects that restore the newest.
-fn details(records: &[&DeletionRecord], states: &States<'_>) -> anyhow::Result<String> {
+fn details(
+    records: &[&DeletionRecord],
+    states: &States<'_>,
+    destination: &Destination,
+) -> anyhow::Result<String> {
     let mut namespaces: Vec<&str> =
         records.iter().map(|record| record.namespace.as_str()).collect();
     namespaces.sort_unstable();
@@ -237,7 +257,8 @@ fn details(records: &[&DeletionRecord], states: &States<'_>) -> anyhow::Result<S
         lines.push(format!("At {:.0}:", record.time.0));
         // The summary would otherwise advise `undelete` for a database that is back.
         let data_kept = record.data_kept && !is_back(record);
-        let summary = DeletionRecord { data_kept, ..DeletionRecord::clone(record) }.summary();
+        let summary =
+            DeletionRecord { data_kept, ..DeletionRecord::clone(record) }.summary(destination);
         lines.extend(summary.iter().map(|line| format!("  {line}")));
         lines.extend(
             states.get(record.uid.as_str()).map(|state| format!("  The database: {state}")),
@@ -249,7 +270,15 @@ fn details(records: &[&DeletionRecord], states: &States<'_>) -> anyhow::Result<S
         .map(|record| record.uid.as_str());
     let is_ambiguous = lives.next().is_some_and(|latest| lives.any(|other| other != latest));
     if is_ambiguous {
-        lines.extend([String::new(), format!("Several databases had this name, and a later one may have started empty. `firebreak undelete {name}` lets you choose.")]);
+        lines.extend([
+            String::new(),
+            advice![
+                "Several databases had this name, and a later one may have started empty. ",
+                command!("firebreak undelete {}", name),
+                " lets you choose."
+            ]
+            .text(destination),
+        ]);
     }
     // Its manifests have the name of the database, and would change the one that runs.
     let runs_again =
@@ -257,9 +286,12 @@ fn details(records: &[&DeletionRecord], states: &States<'_>) -> anyhow::Result<S
     if runs_again {
         lines.extend([
             String::new(),
-            format!(
-                "It runs again. For its data at an earlier time, see `firebreak restore {name}`."
-            ),
+            advice![
+                "It runs again. For its data at an earlier time, see ",
+                command!("firebreak restore {}", name),
+                "."
+            ]
+            .text(destination),
         ]);
     }
     let newest = records.iter().find_map(|record| record.backup.as_ref());
@@ -269,7 +301,14 @@ fn details(records: &[&DeletionRecord], states: &States<'_>) -> anyhow::Result<S
         lines.push(String::new());
         if !backup.manifests.is_empty() {
             lines.push(format!("To restore the backup of {:.0} and the WAL that follows it, make sure that the namespace and the", backup.time.0));
-            lines.push("Secrets exist, and apply this output. `firebreak undelete` checks that, and adds its schedules.".to_owned());
+            lines.push(
+                advice![
+                    "Secrets exist, and apply this output. ",
+                    command!("firebreak undelete {}", name),
+                    " checks that, and adds its schedules."
+                ]
+                .text(destination),
+            );
         } else if !backup.method.is_empty() {
             lines.push(format!("To restore it, {}. These were its settings:", backup.method));
             lines.extend(to_yaml(&backup.settings)?.lines().map(|line| format!("  {line}")));

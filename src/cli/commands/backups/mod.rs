@@ -109,7 +109,8 @@ impl BackupsArgs {
         if let Some(Err(reason)) = databases.first().map(|it| it.passed_drill()) {
             print_diagnostic(&format!("{reason}; restore tests are not shown"));
         }
-        let describe = |it| DatabaseBackups::new(it, self.rule(), &inventory);
+        let destination = self.cluster.destination();
+        let describe = |it| DatabaseBackups::new(it, self.rule(), &inventory, &destination);
         let workloads = crate::cli::commands::databases::count_workloads(&inventory, namespace);
         let mut report =
             BackupsReport::new(databases.into_iter().map(describe).collect(), now, workloads);

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use crate::api::policy::limits::{BackupRule, OnUnknown};
+use crate::base::advice::{Destination, advice, command};
 use crate::guard::policy::Reason;
 use crate::model::assessment::{
     self, Archive, Assessment, Evidence, Loss, NoBackup, Placement, Remains, Scenario, Survival,
@@ -191,7 +192,12 @@ impl DatabaseBackups {
         !self.problems.is_empty()
     }
 
-    pub(crate) fn new(database: Assessment<'_>, rule: BackupRule, inventory: &Inventory) -> Self {
+    pub(crate) fn new(
+        database: Assessment<'_>,
+        rule: BackupRule,
+        inventory: &Inventory,
+        destination: &Destination,
+    ) -> Self {
         let group = database.group;
         let latest = database.latest();
         let backup = latest.as_ref().ok();
@@ -234,20 +240,24 @@ impl DatabaseBackups {
                 Evidence::Declared => BackupEvidence::Declared,
             }),
             problems: problems(database, rule, inventory),
-            warnings: Vec::from_iter(backup.and_then(|_| unknown_store_warning(database))),
+            warnings: Vec::from_iter(
+                backup.and_then(|_| unknown_store_warning(database, destination)),
+            ),
         }
     }
 }
 
 /// `risks` reports this as `BackupUnknown`. It fails no check here, because the backup is recent.
-fn unknown_store_warning(database: Assessment<'_>) -> Option<String> {
+fn unknown_store_warning(database: Assessment<'_>, destination: &Destination) -> Option<String> {
     if !matches!(database.placement(), Placement::Unknown | Placement::Variable(_)) {
         return None;
     }
+
     let name = format!("{}/{}", database.group.namespace, database.group.name);
-    Some(format!(
-        "it is unknown where the backups of {name} are stored, and so whether they would outlive it; see `firebreak risks {name}`"
-    ))
+    let doubt = format!(
+        "it is unknown where the backups of {name} are stored, and so whether they would outlive it"
+    );
+    Some(advice![doubt, "; see ", command!("firebreak risks {}", name)].text(destination))
 }
 
 fn recovery_window(database: Assessment<'_>) -> RecoveryWindow {

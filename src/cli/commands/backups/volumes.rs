@@ -4,7 +4,7 @@
 use std::io::Write;
 use std::path::Path;
 
-use anyhow::{anyhow, ensure};
+use anyhow::{anyhow, bail, ensure};
 use jiff::Timestamp;
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -12,9 +12,8 @@ use serde_json::{Value, json};
 use super::BackupsArgs;
 use super::volumes_text::Listing;
 use crate::api::history::database_record::DatabaseRecord;
+use crate::base::advice::{Advice, AdvisedError, Destination, advice, command};
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::columns::short_list;
@@ -135,7 +134,11 @@ fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
 }
 
 impl<'v> KeptVolume<'v> {
-    fn of(volume: &'v Object, disks: &[(&'v str, String)], flags: &ClusterFlags) -> Option<Self> {
+    fn of(
+        volume: &'v Object,
+        disks: &[(&'v str, String)],
+        destination: &Destination,
+    ) -> Option<Self> {
         let text = |field: &str| {
             volume.value().pointer(field).and_then(|value| value.as_str()).unwrap_or_default()
         };
@@ -167,11 +170,7 @@ impl<'v> KeptVolume<'v> {
             shares_disk_with,
             needed_by: None,
             command: shares_disk_with.is_none().then(|| {
-                format!(
-                    "kubectl{flags} patch pv {} --type json -p {}",
-                    shell_quote(name),
-                    shell_quote(&patch.to_string())
-                )
+                command!("kubectl patch pv {} --type json -p {}", name, patch).line(destination)
             }),
         })
     }
@@ -188,9 +187,9 @@ impl BackupsArgs {
         let all = listed.map_err(|error| anyhow!("failed to list PersistentVolumes: {error}"))?;
         let disks: Vec<_> =
             all.iter().map(|volume| (volume.reference().name.as_str(), disk_of(volume))).collect();
-        let flags = ClusterFlags::of(live);
+        let destination = live.destination();
         let mut kept: Vec<_> =
-            all.iter().filter_map(|volume| KeptVolume::of(volume, &disks, &flags)).collect();
+            all.iter().filter_map(|volume| KeptVolume::of(volume, &disks, &destination)).collect();
         kept.retain(|volume| {
             self.namespace.as_ref().is_none_or(|wanted| wanted == volume.namespace)
         });
@@ -201,10 +200,13 @@ impl BackupsArgs {
             kept.retain(|own| {
                 *name == own.database || *name == format!("{}/{}", own.namespace, own.database)
             });
-            ensure!(
-                !kept.is_empty(),
-                "firebreak keeps no volume of {name}; `firebreak backups --volumes` lists all"
-            );
+            if kept.is_empty() {
+                bail!(AdvisedError(advice![
+                    format!("firebreak keeps no volume of {name}; "),
+                    command!("firebreak backups --volumes"),
+                    " lists all"
+                ]));
+            }
             ensure!(
                 kept.iter().all(|own| own.namespace == kept[0].namespace),
                 "several namespaces have a database {name}, expected NAMESPACE/NAME"
@@ -220,11 +222,11 @@ impl BackupsArgs {
                 all.len()
             )?;
         } else {
-            let listing = Listing { args: self, volumes: &kept, flags: &flags };
+            let listing = Listing { args: self, volumes: &kept, destination: &destination };
             write_sanitized(out, |out| writeln!(out, "{}", listing.text()))?;
         }
         self.mention_retained_volumes(&all);
-        Ok(Outcome::from_counts(self.warn_of_reset_volumes(&all, &flags), 0))
+        Ok(Outcome::from_counts(self.warn_of_reset_volumes(&all, &destination), 0))
     }
 
     /// Names the released volumes that stay by their own reclaim policy. They hold data too, but are not firebreak's.
@@ -255,7 +257,7 @@ impl BackupsArgs {
     }
 
     /// Names the volumes that firebreak retained and something has reset, and returns their number.
-    fn warn_of_reset_volumes(&self, all: &[Object], flags: &ClusterFlags) -> usize {
+    fn warn_of_reset_volumes(&self, all: &[Object], destination: &Destination) -> usize {
         let is_reset = |volume: &&Object| {
             let spec = &volume.value()["spec"];
             volume.annotation(FIRST_POLICY).is_some()
@@ -267,10 +269,15 @@ impl BackupsArgs {
         };
         let reset: Vec<&Object> = all.iter().filter(is_reset).collect();
         for volume in &reset {
-            let name = shell_quote(&volume.reference().name);
-            print_diagnostic(&format!(
-                r#"warning: the volume {name} is no longer retained; to keep it again: kubectl{flags} patch pv {name} -p '{{"spec":{{"persistentVolumeReclaimPolicy":"Retain"}}}}'"#
-            ));
+            let name = &volume.reference().name;
+            let retain = command!(
+                "kubectl patch pv {} -p {}",
+                name,
+                r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#
+            );
+            let warning =
+                format!("warning: the volume {name} is no longer retained; to keep it again");
+            print_diagnostic(&Advice::run(warning, retain).sentence(destination));
         }
         reset.len()
     }

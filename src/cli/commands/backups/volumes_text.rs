@@ -8,9 +8,8 @@ use serde_json::{Value, json};
 
 use super::BackupsArgs;
 use super::volumes::{KeptVolume, Role, annotation_path, hand_back};
+use crate::base::advice::{Destination, advice, command};
 use crate::base::calendar::format_age;
-use crate::base::shell::shell_quote;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::terminal::columns::table;
 use crate::cli::terminal::output::TableFormat;
 use crate::guard::deletion::confirmation::CONFIRM;
@@ -19,7 +18,7 @@ use crate::model::assessment::age_of;
 pub(super) struct Listing<'l> {
     pub(super) args: &'l BackupsArgs,
     pub(super) volumes: &'l [KeptVolume<'l>],
-    pub(super) flags: &'l ClusterFlags,
+    pub(super) destination: &'l Destination,
 }
 
 fn state(role: Role) -> &'static str {
@@ -46,7 +45,13 @@ impl Listing<'_> {
             ));
             parts.extend(self.only_copy_advice());
         } else if self.volumes.iter().any(|volume| volume.role != Role::InUse) {
-            parts.push("`firebreak backups --volumes NAMESPACE/NAME` says how to free the volumes of one database.".to_owned());
+            parts.push(
+                advice![
+                    command!("firebreak backups --volumes NAMESPACE/NAME"),
+                    " says how to free the volumes of one database."
+                ]
+                .text(self.destination),
+            );
         }
         if is_wide {
             let heading = "To give the volumes in use their first reclaim policy back, once no policy has keepVolumes for them:";
@@ -110,15 +115,13 @@ impl Listing<'_> {
                 &format!("To destroy what may be the only copy of {name}, for good:"),
             );
         }
-        Some(format!(
-            "Nothing shows that the last writes of {name} are anywhere else. `firebreak undelete {name}` says what it would get back.\nIf that data may be lost, add --include-only-copy for the command that destroys it."
-        ))
+        Some(advice![format!("Nothing shows that the last writes of {name} are anywhere else. "), command!("firebreak undelete {}", name), " says what it would get back.\nIf that data may be lost, add --include-only-copy for the command that destroys it."].text(self.destination))
     }
 
     /// Returns the commands that give all volumes of a role their first reclaim policy back.
     fn commands(&self, role: Role, heading: &str) -> Option<String> {
         let mut lines = vec![heading.to_owned()];
-        let mut by_patch = BTreeMap::<String, Vec<String>>::new();
+        let mut by_patch = BTreeMap::<String, Vec<&str>>::new();
         for volume in self.volumes.iter().filter(|volume| volume.role == role) {
             if let Some(other) = volume.shares_disk_with {
                 lines.push(format!("  # leave {} as it is: {other} has the same path or handle, and would lose its data", volume.name));
@@ -133,18 +136,13 @@ impl Listing<'_> {
             if volume.phase == "Available" {
                 patch.push(json!({"op": "add", "path": "/spec/claimRef/uid", "value": "freed"}));
             }
-            by_patch
-                .entry(Value::from(patch).to_string())
-                .or_default()
-                .push(shell_quote(volume.name));
+            by_patch.entry(Value::from(patch).to_string()).or_default().push(volume.name);
         }
         for (patch, names) in by_patch {
-            lines.push(format!(
-                "  kubectl{} patch pv {} --type json -p {}",
-                self.flags,
-                names.join(" "),
-                shell_quote(&patch)
-            ));
+            let command = command!("kubectl patch pv")
+                .args(names)
+                .append(command!("--type json -p {}", patch));
+            lines.push(format!("  {}", command.line(self.destination)));
         }
         (lines.len() > 1).then(|| lines.join("\n"))
     }

@@ -8,10 +8,9 @@ use serde::Serialize;
 use super::verdicts::{CheckOutput, LocatedVerdict};
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::repository::unrendered::Unrendered;
-use crate::cli::report::backup_defaults::BackupPreview;
 use crate::cli::report::formats::entry::verdict_text;
 use crate::cli::report::formats::location::RepoRoot;
-use crate::cli::report::formats::{EntryStatus, Findings, ReportEntry};
+use crate::cli::report::formats::{Findings, ReportEntry};
 use crate::cli::report::{self, CheckReport, VERSION};
 
 /// The JSON report. [`CheckReport`] is released, and so gets no new field.
@@ -33,14 +32,25 @@ impl CheckOutput {
         let chaos = self.judged.into_iter();
         let results = chaos
             .filter(|judged| judged.verdict.passed.is_none())
-            .map(|judged| report::build_check_result(judged.source, &judged.verdict, assumed))
+            .map(|judged| {
+                report::build_check_result(
+                    judged.source,
+                    &judged.verdict,
+                    assumed,
+                    &self.destination,
+                )
+            })
             .collect();
         let report = CheckReport {
             version: VERSION,
             policies,
             policies_from,
             results,
-            unprotected: self.previews.iter().filter_map(BackupPreview::unprotected).collect(),
+            unprotected: self
+                .previews
+                .iter()
+                .filter_map(|preview| preview.unprotected(&self.destination))
+                .collect(),
             skipped: self.loaded.skipped,
             failures: self.loaded.failures,
             summary,
@@ -59,7 +69,8 @@ impl CheckOutput {
     /// Converts the results to `Findings` for the CI output formats.
     pub(in crate::cli::commands) fn findings(&self, docs: Option<String>) -> Findings {
         let tree = RepoRoot::discover();
-        let unprotected = self.previews.iter().filter_map(BackupPreview::unprotected);
+        let unprotected =
+            self.previews.iter().filter_map(|preview| preview.unprotected(&self.destination));
         let key = |source: &SourceLocation, name: &str| {
             (source.file.clone(), source.line, name.to_owned())
         };
@@ -69,13 +80,10 @@ impl CheckOutput {
             let LocatedVerdict { source, verdict, .. } = judged;
             let location = (source.file.clone(), source.line);
             let positions = self.loaded.places.get(&location);
-            let mut entry = ReportEntry {
-                text: judged.without_approval(verdict_text(verdict, &self.exempt)),
-                ..ReportEntry::from_verdict(&tree, source, positions, verdict)
+            let entry = ReportEntry {
+                text: verdict_text(verdict, &self.exempt, &self.destination),
+                ..ReportEntry::from_verdict(&tree, source, positions, verdict, &self.destination)
             };
-            if judged.is_unjudged() && matches!(entry.ending, EntryStatus::Fine(_)) {
-                entry.ending = EntryStatus::Fine(judged.unjudged_label());
-            }
             match unprotected.get(&key(source, &verdict.subject.name)) {
                 Some(database) => entry.without_backups(database),
                 None => entry,

@@ -7,10 +7,11 @@ use jiff::Timestamp;
 
 use super::old_findings::Behavior;
 use super::verdicts::{ClusterVerdicts, LocatedVerdict, missing_namespace};
-use super::{VerdictArgs, own_kinds, unjudged};
-use crate::admit::{Context, Ruling};
+use super::{VerdictArgs, own_kinds};
+use crate::admit::Context;
 use crate::api::policy::GROUP;
 use crate::backup;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::cli::inputs::policies::PolicyOverride;
@@ -35,7 +36,7 @@ impl VerdictArgs {
         ClusterInputs { identity, mut loaded, policy_files, own_policies, declared }: ClusterInputs,
         overrides: &PolicyOverride,
         existing: Existing,
-        judge: impl Fn(Context<'_>, &Request, Timestamp) -> Ruling,
+        judge: impl Fn(Context<'_>, &Request, Timestamp) -> Verdict,
     ) -> anyhow::Result<ClusterVerdicts> {
         let no_cluster = self.inputs.meant.is_absent()?;
         let mut written = overrides.files.clone();
@@ -66,16 +67,17 @@ impl VerdictArgs {
                     Context { alongside: &alongside, ..Context::preview(inventory, &rules.set) };
                 judge(context, &subject.request, loaded.now)
             };
-            let mut ruling = judge_in(&loaded.inventory);
-            ruling.verdict = checks.complete(ruling.verdict, subject, loaded, &rules.set);
+            let mut verdict = judge_in(&loaded.inventory);
+            verdict = checks.complete(verdict, subject, loaded, &rules.set);
             if let Some(declared) = &declared {
-                ruling = with_declared(ruling, judge_in(declared), declared, &loaded.inventory);
+                verdict = with_declared(verdict, judge_in(declared), declared, &loaded.inventory);
             }
             if no_cluster {
-                only_warn_of_network_policy(&mut ruling.verdict, &subject.request);
+                only_warn_of_network_policy(&mut verdict, &subject.request);
             }
-            ruling.verdict.warnings.extend(self.missing_secrets(&subject.request, loaded));
-            ruling
+            let missing = self.missing_secrets(&subject.request, loaded);
+            verdict.warnings.extend(missing.into_iter().map(Advice::from));
+            verdict
         });
         remarks.extend(selection.remarks());
         Ok(ClusterVerdicts {
@@ -97,17 +99,14 @@ impl VerdictArgs {
         &self,
         loaded: &mut LoadedInputs,
         remarks: &mut Vec<String>,
-        judge: impl Fn(&InputRequest, &LoadedInputs) -> Ruling,
+        judge: impl Fn(&InputRequest, &LoadedInputs) -> Verdict,
     ) -> Vec<LocatedVerdict> {
         let bar = progress_bar(loaded.subjects.len());
         let subjects = std::mem::take(&mut loaded.subjects).into_iter();
         let judged = subjects.map(|subject| {
             bar.inc(1);
-            let ruling = judge(&subject, loaded);
-            let lacks_pods = ruling.lacks_pods();
-            let unjudged = unjudged::cause(&subject.request, &ruling);
-            let mut verdict = ruling.verdict;
-            if !lacks_pods {
+            let mut verdict = judge(&subject, loaded);
+            if !verdict.lacks_pods() {
                 remarks.extend(missing_namespace(&verdict, &loaded.inventory));
             }
             // Only a comparison of revisions needs this.
@@ -115,13 +114,7 @@ impl VerdictArgs {
                 self.repository.places_objects.then(|| Behavior::of(&subject.request, &verdict));
             // The assessment is large, and no report needs it.
             verdict.assessment = None;
-            LocatedVerdict {
-                source: subject.source,
-                verdict,
-                lacks_pods,
-                unjudged,
-                behavior: behavior.flatten(),
-            }
+            LocatedVerdict { source: subject.source, verdict, behavior: behavior.flatten() }
         });
         let judged = judged.collect();
         bar.finish_and_clear();
@@ -143,39 +136,39 @@ impl VerdictArgs {
     }
 }
 
-/// Returns the ruling in the world of the inputs, if it is worse for a database that only they have, or that they shrink.
+/// Returns the verdict in the world of the inputs, if it is worse for a database that only they have, or that they shrink.
 /// A snapshot that is older than a database must not hide it.
 fn with_declared(
-    in_cluster: Ruling,
-    mut own: Ruling,
+    in_cluster: Verdict,
+    mut own: Verdict,
     declared: &Inventory,
     cluster: &Inventory,
-) -> Ruling {
+) -> Verdict {
     let is_ahead = |group| is_ahead_of(cluster, declared.group(group));
-    let mut impacts = own.verdict.assessment.iter().flat_map(|assessed| &assessed.blast.impacts);
+    let mut impacts = own.assessment.iter().flat_map(|assessed| &assessed.blast.impacts);
     let Some(impact) = impacts.find(|impact| is_ahead(impact.group)) else {
         return in_cluster;
     };
     let database = declared.group(impact.group);
-    let mut violations = std::mem::take(&mut own.verdict.violations);
+    let mut violations = std::mem::take(&mut own.violations);
     violations.retain(|violation| violation.group.is_none_or(is_ahead));
-    own.verdict.set_violations(violations);
+    own.set_violations(violations);
     // That the cluster has no target for it is no finding, if the files bring one.
-    let cluster_verdict = &in_cluster.verdict;
-    let lacks_only_targets = cluster_verdict
-        .assessment
-        .iter()
-        .all(|assessed| assessed.blast.candidates.is_empty())
-        && cluster_verdict.violations.iter().all(|violation| violation.reason == Reason::NoTarget);
-    if own.verdict.decision <= cluster_verdict.decision && !lacks_only_targets {
+    let lacks_only_targets =
+        in_cluster.assessment.iter().all(|assessed| assessed.blast.candidates.is_empty())
+            && in_cluster.violations.iter().all(|violation| violation.reason == Reason::NoTarget);
+    if own.decision <= in_cluster.decision && !lacks_only_targets {
         return in_cluster;
     }
     // The ids of these groups would mean others in the cluster.
-    own.verdict.assessment.iter_mut().for_each(|assessed| assessed.blast.impacts.clear());
-    own.verdict.violations.iter_mut().for_each(|violation| violation.group = None);
-    own.verdict.warnings.push(format!(
-        "the cluster lacks {database} as the files declare it, so it was judged by the files"
-    ));
+    own.assessment.iter_mut().for_each(|assessed| assessed.blast.impacts.clear());
+    own.violations.iter_mut().for_each(|violation| violation.group = None);
+    own.warnings.push(
+        format!(
+            "the cluster lacks {database} as the files declare it, so it was judged by the files"
+        )
+        .into(),
+    );
     own
 }
 
@@ -189,7 +182,7 @@ fn only_warn_of_network_policy(verdict: &mut Verdict, request: &Request) {
         verdict.decision = Decision::Warn;
         verdict.suggestion = None;
         for violation in verdict.violations.drain(..) {
-            verdict.warnings.push(format!("{}; {}", violation.message, violation.remedy));
+            verdict.warnings.push(Advice::from(violation.message).and(violation.remedy));
         }
     }
 }

@@ -70,7 +70,6 @@ pub(super) fn advise_sync(verdict: &mut Verdict, manifest: &Object, cluster: &In
     }
     let codes = [Reason::DeletionUnconfirmed, Reason::DeletionWithoutBackup];
     for violation in verdict.violations.iter_mut().filter(|found| codes.contains(&found.reason)) {
-        "its confirmation is merged, but not in the cluster yet: let it sync, and replace the snapshot if you use one"
-            .clone_into(&mut violation.remedy);
+        violation.remedy = "its confirmation is merged, but not in the cluster yet: let it sync, and replace the snapshot if you use one".into();
     }
 }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::NOT_EVALUATED;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
+use crate::base::advice::{Command, Destination};
 use crate::base::object::ObjectRef;
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
 use crate::cli::inputs::policy_candidates::PolicySource;
@@ -27,14 +28,14 @@ pub(super) fn keep_best_informed(clusters: &mut [ClusterVerdicts]) {
     let all = clusters.iter().flat_map(|cluster| &cluster.judged);
     let fully_judged: BTreeSet<_> = all.filter(|judged| !judged.is_unjudged()).map(place).collect();
     for judged in clusters.iter_mut().flat_map(|cluster| &mut cluster.judged) {
-        if judged.unjudged.is_some() && fully_judged.contains(&place(judged)) {
-            judged.unjudged = None;
+        if judged.failing_gap().is_some() && fully_judged.contains(&place(judged)) {
+            judged.verdict.gap = None;
         }
     }
     let mut best = BTreeMap::new();
     for cluster in &*clusters {
         for judged in &cluster.judged {
-            let rank = (judged.lacks_pods, cluster.identity.is_manual);
+            let rank = (judged.verdict.lacks_pods(), cluster.identity.is_manual);
             let known = best.entry(place(judged)).or_insert(rank);
             *known = rank.min(*known);
         }
@@ -48,7 +49,8 @@ pub(super) fn keep_best_informed(clusters: &mut [ClusterVerdicts]) {
                 && !identity.is_manual
                 && identity.is_specific(&subject.namespace, &subject.name);
             is_own_denial
-                || best.get(&place(judged)) == Some(&(judged.lacks_pods, identity.is_manual))
+                || best.get(&place(judged))
+                    == Some(&(judged.verdict.lacks_pods(), identity.is_manual))
         });
     }
 }
@@ -67,7 +69,7 @@ fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<LocatedVerdict> {
             // The text gives only examples of long lists, in which clusters can differ too.
             let messages: Vec<_> = verdict.violations.iter().map(|it| &it.message).collect();
             let lists = (&verdict.warnings, &verdict.headline, messages);
-            let said = format!("{} {lists:?}", verdict.explain_with(""));
+            let said = format!("{} {lists:?}", verdict.explain());
             let (_, names) = all.entry((place(&judged), said)).or_insert((judged, Vec::new()));
             names.push(cluster.identity.label());
         }
@@ -138,7 +140,8 @@ impl CheckOutput {
         first.remarks.extend(objects.undeployed_line().into_iter().chain(objects.untouched_line()));
         let mut output = Self {
             command: "firebreak check",
-            exempt: String::new(),
+            exempt: Command::default(),
+            destination: Destination::default(),
             unrendered: objects.unrendered,
             judged,
             previews: first.previews,
@@ -161,9 +164,9 @@ impl CheckOutput {
     /// Reports each object that could not be judged as a failure.
     fn fail_on_unjudged(&mut self) {
         for judged in &self.judged {
-            let cause = match &judged.unjudged {
-                Some(cause) => cause.as_str(),
-                None if judged.lacks_pods => NOT_EVALUATED,
+            let cause = match judged.failing_gap() {
+                Some(gap) => gap.to_string(),
+                None if judged.verdict.lacks_pods() => NOT_EVALUATED.to_owned(),
                 None => continue,
             };
 

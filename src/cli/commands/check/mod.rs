@@ -1,7 +1,6 @@
 //! `firebreak check`: computes the webhook's verdicts for files.
 
 mod own_kinds;
-mod unjudged;
 mod judge;
 mod merge;
 pub(super) mod verdicts;
@@ -34,9 +33,8 @@ use std::path::PathBuf;
 use clap::Args;
 
 use crate::admit::admit;
+use crate::base::advice::{Command, command};
 use crate::base::request::User;
-use crate::base::shell::shell_quote;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_search::unread_policies;
 use crate::cli::inputs::project::{HasInputs, Inputs, Project};
@@ -134,11 +132,11 @@ impl CheckArgs {
             }
             None => run.judge(&overrides)?,
         };
+        output.destination = run.args.inputs.meant.live.destination();
         output.remarks.extend(unread_policies(&run.project, &run.paths));
         output.notes.extend(exclusions::summary(&run.project)?);
         if run.args.inputs.meant.is_live()? {
-            let flags = ClusterFlags::of(&run.args.inputs.meant.live);
-            output.notes.extend(output.unchecked_author(&self.paths, &flags));
+            output.notes.extend(output.unchecked_author(&self.paths));
         }
 
         // Without a cluster, or with their policies, a verdict depends on all inputs.
@@ -202,7 +200,7 @@ impl VerdictArgs {
     }
 
     /// Returns the `exempt` command that judges `paths` with the same inputs.
-    pub(super) fn exempt_command(&self, paths: &[String], mut flags: Vec<String>) -> String {
+    pub(super) fn exempt_command(&self, paths: &[String], mut flags: Vec<String>) -> Command {
         let cluster = &self.inputs.meant;
         let repository = &self.repository;
         let user = self.user();
@@ -228,13 +226,13 @@ impl VerdictArgs {
         add("exclude", &mut repository.exclude.iter().cloned());
         add("values", &mut repository.values.iter().map(display));
         add("release", &mut repository.release.iter().cloned());
-        let quoted = |words: &[String]| -> String {
-            words.iter().flat_map(|word| [" ".to_owned(), shell_quote(word)]).collect()
-        };
         let file = ["FILE".to_owned()];
         let paths =
             if paths.is_empty() && !cluster.is_absent().unwrap_or(true) { &file } else { paths };
-        format!("firebreak exempt{} --for 2h --reason TEXT{}", quoted(paths), quoted(&flags))
+        command!("firebreak exempt")
+            .args(paths)
+            .append(command!("--for 2h --reason TEXT"))
+            .args(flags)
     }
 
     pub(super) fn overrides(&self) -> anyhow::Result<PolicyOverride> {

@@ -9,6 +9,7 @@ use serde_json::Value;
 use super::gate::{Gate, identities};
 use super::verdicts::{ClusterVerdicts, LocatedVerdict};
 use crate::api::policy::GROUP;
+use crate::base::advice::Destination;
 use crate::base::object::ObjectRef;
 use crate::base::request::Request;
 use crate::chaos::Experiment;
@@ -121,10 +122,10 @@ impl Gate<'_> {
         let lacked_backups = |preview: &mut BackupPreview| {
             let subject = preview.object().reference();
             let mut earlier = before(subject).flat_map(|old| &old.previews);
-            preview.unprotected().is_some()
+            preview.unprotected(Destination::CURRENT).is_some()
                 && earlier.any(|old| {
                     old.object().reference() == subject
-                        && old.unprotected().is_some()
+                        && old.unprotected(Destination::CURRENT).is_some()
                         && old.summary() == preview.summary()
                 })
         };

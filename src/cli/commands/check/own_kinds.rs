@@ -2,6 +2,7 @@
 //! and the positions of errors.
 
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::Destination;
 use crate::base::object::{Object, escape_to_one_line};
 use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_files::PolicyFiles;
@@ -69,7 +70,7 @@ fn warn(
         for found in lint(object, &known, inventory) {
             selects_nothing |= object.is(GROUP, POLICY);
             let prefix = files.prefix(object, &found.field);
-            let message = escape_to_one_line(&found.message);
+            let message = escape_to_one_line(&found.message.sentence(Destination::CURRENT));
             warnings.push(format!("warning: {prefix}{message}"));
         }
     }
@@ -83,7 +84,7 @@ fn warn_if_unprotected(verdict: &mut Verdict, policies: &PolicySet, inventory: &
         let group = inventory.group(impact.group);
         let mut policies = policies.policies().iter();
         if !policies.any(|it| it.protects.covers(group, &impact.witness, inventory)) {
-            verdict.warnings.push(format!("no policy protects {group}"));
+            verdict.warnings.push(format!("no policy protects {group}").into());
         }
     }
 }

@@ -73,7 +73,7 @@ impl Gate<'_> {
             let verb = if earlier.is_empty() { "adds" } else { "widens" };
             let violation = Violation {
                 message: format!("the change {verb} this Exemption: {}", describe(spec)),
-                remedy: "if that is meant, give it a new spec.reason".to_owned(),
+                remedy: "if that is meant, give it a new spec.reason".into(),
                 enforcement: Enforcement::Deny,
                 ..Violation::new(Reason::PolicyWeakened)
             };

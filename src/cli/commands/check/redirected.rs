@@ -69,7 +69,7 @@ pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
             ),
             remedy: format!(
                 "make sure that it stays as it is, and give the deployer the annotation `{RELAXED_BECAUSE}` with a new reason"
-            ),
+            ).into(),
             enforcement: if *is_ordinary { Enforcement::Warn } else { Enforcement::Deny },
             ..Violation::new(Reason::PolicyWeakened)
         };

@@ -29,7 +29,7 @@ pub(super) fn judge_with_fallback(
     fallback: &PolicySet,
     now: Timestamp,
 ) -> Verdict {
-    let by = |policies| admit(Context::preview(inventory, policies), request, now).verdict;
+    let by = |policies| admit(Context::preview(inventory, policies), request, now);
     let verdict = by(policies);
     if verdict.decision == Decision::Deny || !is_unguarded(request, inventory, policies) {
         return verdict;

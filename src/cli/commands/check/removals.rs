@@ -16,7 +16,7 @@ use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::inputs::repository::pruning::{Deployer, EVERY_SYNC, Placed, Pruning};
 use crate::guard::deletion;
-use crate::guard::judge::{Decision, Verdict};
+use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, Reason, Violation};
 use crate::model::inventory::{Inventory, Origin, chart_engine};
 
@@ -209,7 +209,7 @@ impl Comparison<'_> {
                 verdict = earlier;
             }
         }
-        deletion::is_about_data(request, &verdict, inventory, self.policies).then_some(verdict)
+        verdict.is_by(Guard::Data).then_some(verdict)
     }
 
     fn update(&self, old: &Placed, new: &Placed) -> Option<Verdict> {
@@ -269,7 +269,7 @@ impl Comparison<'_> {
                     "{}; that uninstalls the chart {chart}, and may destroy its {engine} database",
                     removal.cause()
                 ),
-                remedy: remedy.to_owned(),
+                remedy: remedy.into(),
                 enforcement: Enforcement::Warn,
                 ..Violation::new(Reason::DeletionWithoutBackup)
             });
@@ -326,10 +326,10 @@ impl Comparison<'_> {
             open.max_by_key(|violation| violation.enforcement).zip(deployer)
         {
             let annotation = deployer.keeping_annotation();
-            last.remedy = format!(
-                "{}\nto keep it in the cluster, first merge a commit that gives it the annotation `{annotation}`",
-                last.remedy
+            let keep = format!(
+                "to keep it in the cluster, first merge a commit that gives it the annotation `{annotation}`"
             );
+            last.remedy = std::mem::take(&mut last.remedy).next(keep);
         }
         let strictest = match (removal.pruning, deployer) {
             (Pruning::Manual, None) => Enforcement::Warn,
@@ -359,7 +359,7 @@ impl Comparison<'_> {
             ),
             remedy:
                 "remove that setting, or give it only to the objects that need it, such as Jobs"
-                    .to_owned(),
+                    .into(),
             // The others need a mistake or a user's decision first.
             enforcement: if when == EVERY_SYNC { Enforcement::Deny } else { Enforcement::Warn },
             ..Violation::new(Reason::DatabaseReplaceable)

@@ -58,7 +58,7 @@ impl<'d> Databases<'d> {
             message: format!("{}; it holds a {engine} database", removal.cause()),
             remedy: format!(
                 "if its data may be lost or has been moved, first merge a commit that gives it the annotation `{CONFIRM}: {name}`"
-            ),
+            ).into(),
             enforcement: if waits_for_prune { Enforcement::Warn } else { Enforcement::Deny },
             ..Violation::new(Reason::DatabaseRemoved)
         };

@@ -5,11 +5,11 @@ use jiff::Timestamp;
 use super::gate::Gate;
 use super::old_findings::Behavior;
 use super::verdicts::ClusterVerdicts;
-use crate::admit::{Context, Ruling, admit};
+use crate::admit::{Context, admit};
 use crate::base::request::Request;
 use crate::cli::inputs::policies::is_policy_kind;
 use crate::cli::terminal::columns::short_list;
-use crate::guard::judge::Decision;
+use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 impl Gate<'_> {
@@ -20,23 +20,22 @@ impl Gate<'_> {
         context: Context<'_>,
         request: &Request,
         now: Timestamp,
-    ) -> Ruling {
-        let mut ruling = admit(context, request, now);
-        let verdict = &mut ruling.verdict;
+    ) -> Verdict {
+        let mut verdict = admit(context, request, now);
         if verdict.passed.is_some()
             || verdict.decision == Decision::Deny
             || request.object.iter().any(is_policy_kind)
         {
-            return ruling;
+            return verdict;
         }
-        let behavior = Behavior::of(request, verdict);
+        let behavior = Behavior::of(request, &verdict);
         let earlier =
             self.clusters.iter().flat_map(|cluster| cluster.verdicts_on(&verdict.subject));
         let unchanged: Vec<_> =
             earlier.filter(|old| self.is_unchanged(old, behavior.as_ref())).collect();
         // To allow chaos that is already there, a change has to weaken something, which is reported by itself.
         if unchanged.iter().any(|old| old.verdict.decision == Decision::Deny) {
-            return ruling;
+            return verdict;
         }
         let found = worlds.iter().find_map(|world| {
             let by_policies = self.denial_by_policies(world, context, request, now);
@@ -49,7 +48,7 @@ impl Gate<'_> {
             violations.push(violation);
             verdict.set_violations(violations);
         }
-        ruling
+        verdict
     }
 
     fn denial_by_policies(
@@ -59,8 +58,7 @@ impl Gate<'_> {
         request: &Request,
         now: Timestamp,
     ) -> Option<Violation> {
-        let verdict =
-            admit(Context { policies: &world.rules.set, ..context }, request, now).verdict;
+        let verdict = admit(Context { policies: &world.rules.set, ..context }, request, now);
         if verdict.decision != Decision::Deny {
             return None;
         }
@@ -82,7 +80,7 @@ impl Gate<'_> {
     ) -> Option<Violation> {
         let in_base =
             Context { inventory: &world.loaded.inventory, policies: &world.rules.set, ..context };
-        let verdict = admit(in_base, request, world.loaded.now).verdict;
+        let verdict = admit(in_base, request, world.loaded.now);
         // The base may well lack an object that the chaos refers to, such as its ServiceAccount.
         let mut denials = verdict.enforced(Enforcement::Deny);
         let denial =
@@ -101,7 +99,7 @@ impl Gate<'_> {
     fn self_allowed(message: String, remedy: &str) -> Violation {
         Violation {
             message,
-            remedy: remedy.to_owned(),
+            remedy: remedy.into(),
             enforcement: Enforcement::Deny,
             ..Violation::new(Reason::PolicyWeakened)
         }

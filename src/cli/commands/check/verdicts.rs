@@ -4,13 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
 use super::old_findings::Behavior;
-use super::unjudged::CANNOT_RUN;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
-use crate::base::shell::shell_quote;
+use crate::base::advice::{Command, Destination, advice, command};
 use crate::chaos::{Fault, Namespaces};
 use crate::cli::commands::risks::NewRisks;
 use crate::cli::inputs::LoadedInputs;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::location::{PolicyOrigin, SourceLocation};
 use crate::cli::inputs::policies::ActivePolicies;
 use crate::cli::inputs::policy_candidates::PolicySource;
@@ -19,25 +17,19 @@ use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::backup_defaults::{self, BackupPreview};
-use crate::cli::report::{Summary, footer};
+use crate::cli::report::{Passes, Summary, footer};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::style::Paint;
-use crate::guard::judge::{Decision, Verdict};
+use crate::guard::judge::{CANNOT_RUN, COULD_NOT_BE_JUDGED, Decision, Gap, Verdict};
 use crate::guard::policy::{Enforcement, Violation, did_you_mean, nearest};
 use crate::model::inventory::Inventory;
 use crate::run::{sanctioned, suite};
-
-const UNJUDGED: &str = "could not be judged";
 
 /// A verdict and the location of its object.
 pub(in crate::cli::commands) struct LocatedVerdict {
     pub(in crate::cli::commands) source: SourceLocation,
     pub(in crate::cli::commands) verdict: Verdict,
-    /// Whether limits were not evaluated, because the files do not define the pods of the object.
-    pub(super) lacks_pods: bool,
-    /// Any other cause for which it could not be judged.
-    pub(super) unjudged: Option<String>,
     /// What it does, if it is compared with another revision.
     pub(super) behavior: Option<Behavior>,
 }
@@ -83,7 +75,9 @@ pub(in crate::cli) struct ClusterVerdicts {
 /// All output of one invocation.
 pub(in crate::cli::commands) struct CheckOutput {
     /// The command that prints an Exemption for a denied object.
-    pub(in crate::cli) exempt: String,
+    pub(in crate::cli) exempt: Command,
+    /// The cluster that printed commands are for.
+    pub(in crate::cli::commands) destination: Destination,
     pub(in crate::cli::commands) unrendered: Vec<Unrendered>,
     pub(in crate::cli) command: &'static str,
     pub(in crate::cli::commands) judged: Vec<LocatedVerdict>,
@@ -112,28 +106,24 @@ pub(in crate::cli::commands) struct CheckOutput {
 
 impl CheckOutput {
     /// The user of `check` often does not apply the files, so that user's permissions would prove nothing.
-    pub(super) fn unchecked_author(
-        &self,
-        paths: &[String],
-        flags: &ClusterFlags,
-    ) -> Option<String> {
+    pub(super) fn unchecked_author(&self, paths: &[String]) -> Option<String> {
         let is_experiment = |judged: &&LocatedVerdict| {
             [sanctioned::KIND, suite::KIND].contains(&judged.verdict.subject.kind.as_str())
         };
         let experiments = self.judged.iter().filter(is_experiment);
         let files: BTreeSet<&str> = experiments.map(|judged| judged.source.file.as_str()).collect();
         let first = files.first()?;
-        let command =
-            |file: &str| flags.add_to(&format!("kubectl apply --dry-run=server --filename {file}"));
+        let command = |file: &str| command!("kubectl apply --dry-run=server --filename {}", file);
         // A file that was found in a directory may be a template, or may be changed by a kustomization.
         let advice = if files.len() == 1 && *first != "-" && paths.iter().any(|path| path == first)
         {
-            format!("run `{}`", command(&shell_quote(first)))
+            advice!["run ", command(first)]
         } else {
-            format!("run `{}` on the manifest of each experiment", command("FILE"))
+            advice!["run ", command("FILE"), " on the manifest of each experiment"]
         };
         Some(format!(
-            "not checked: whether the user who applies an experiment may do what it does; to check your own permissions, {advice}"
+            "not checked: whether the user who applies an experiment may do what it does; to check your own permissions, {}",
+            advice.text(&self.destination)
         ))
     }
 
@@ -143,9 +133,9 @@ impl CheckOutput {
             skipped: self.loaded.skipped.len(),
             ..Summary::default()
         };
-        for LocatedVerdict { verdict, lacks_pods, .. } in &self.judged {
+        for LocatedVerdict { verdict, .. } in &self.judged {
             summary.count(verdict);
-            summary.partly_judged += usize::from(*lacks_pods);
+            summary.partly_judged += usize::from(verdict.lacks_pods());
         }
         summary
     }
@@ -196,7 +186,7 @@ impl CheckOutput {
             )
         });
         let unread =
-            self.loaded.failures.iter().map(|failure| format!("{} (not judged)", failure.file));
+            self.loaded.failures.iter().map(|failure| format!("{} (not checked)", failure.file));
         Some(footer::gate_line(base, denied.chain(self.failing_risks().cloned()).chain(unread)))
     }
 
@@ -216,16 +206,26 @@ impl CheckOutput {
         let others = self.diagnostics
             + self.remarks.iter().filter(|remark| remark.starts_with("warning: ")).count();
         let unjudged = |label: &'static str| {
-            let all = self.judged.iter().filter(|judged| judged.unjudged.is_some());
-            (all.filter(|judged| judged.unjudged_label() == label).count(), label)
+            let gaps = self.judged.iter().filter_map(LocatedVerdict::failing_gap);
+            (gaps.filter(|gap| gap.label() == label).count(), label)
         };
-        let passed =
-            self.judged.iter().filter(|it| it.verdict.passed.is_some() && it.unjudged.is_none());
+
+        // An object with a gap is counted by that.
+        let mut passes = Passes::default();
+        for LocatedVerdict { verdict, .. } in &self.judged {
+            if let (Some(pass), None) = (verdict.passed, &verdict.gap) {
+                passes.count(pass, &verdict.subject.kind);
+            }
+        }
+
+        let [harmless, no_database, not_checked] = passes.totals();
         let further = [
-            (passed.count(), "not judged"),
+            harmless,
+            no_database,
+            not_checked,
             (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
-            unjudged(UNJUDGED),
+            unjudged(COULD_NOT_BE_JUDGED),
             unjudged(CANNOT_RUN),
             (self.unrendered.len(), "not rendered"),
             (self.risks.as_ref().map_or(0, |risks| risks.count), "new high or critical risks"),
@@ -254,7 +254,7 @@ impl CheckOutput {
             // That a policy is valid is no news in a comparison, and would contradict a finding that it is weakened.
             let is_valid_policy = judged.is_policy() && judged.verdict.decision == Decision::Allow;
             if judged.verdict.passed.is_none() && !(self.base.is_some() && is_valid_policy) {
-                judged.write_text(out, &self.exempt)?;
+                judged.write_text(out, &self.exempt, &self.destination)?;
             }
         }
         for line in self.risks.iter().flat_map(|risks| &risks.lines) {
@@ -262,10 +262,10 @@ impl CheckOutput {
         }
         if with_diff {
             for preview in &self.previews {
-                preview.write_diff(out)?;
+                preview.write_diff(out, &self.destination)?;
             }
         } else {
-            backup_defaults::write_notices(out, &self.previews)?;
+            backup_defaults::write_notices(out, &self.previews, &self.destination)?;
         }
         if let Some(violation) =
             self.denied().find_map(|verdict| verdict.enforced(Enforcement::Deny).next())
@@ -281,7 +281,7 @@ impl CheckOutput {
         for remark in self.remarks.iter().chain(&self.notes) {
             writeln!(out, "{remark}")?;
         }
-        footer::write_not_judged(out, "not judged", &self.summary().not_judged)?;
+        self.summary().passes.write(out)?;
         writeln!(out, "{}", self.counts_line())?;
         if let Some(line) = self.gate_line() {
             writeln!(out, "{line}")?;
@@ -293,7 +293,7 @@ impl CheckOutput {
 impl LocatedVerdict {
     /// Returns a verdict on something other than chaos.
     pub(super) fn at(source: SourceLocation, verdict: Verdict) -> Self {
-        Self { source, verdict, lacks_pods: false, unjudged: None, behavior: None }
+        Self { source, verdict, behavior: None }
     }
 
     fn is_policy(&self) -> bool {
@@ -302,32 +302,24 @@ impl LocatedVerdict {
     }
 
     pub(super) fn is_unjudged(&self) -> bool {
-        self.lacks_pods || self.unjudged.is_some()
+        self.verdict.lacks_pods() || self.failing_gap().is_some()
     }
 
-    /// Returns what the text says of an unjudged object in the place of "is allowed".
-    pub(super) fn unjudged_label(&self) -> &'static str {
-        let cause = self.unjudged.as_deref().unwrap_or_default();
-        if cause.strip_prefix("it ").is_some_and(|rest| rest.starts_with(CANNOT_RUN)) {
-            CANNOT_RUN
-        } else {
-            UNJUDGED
-        }
+    /// Returns its gap, unless a cluster would close that, or it is denied anyway.
+    pub(super) fn failing_gap(&self) -> Option<&Gap> {
+        let gap = self.verdict.gap.as_ref()?;
+        (!gap.lacks_pods() && self.verdict.decision != Decision::Deny).then_some(gap)
     }
 
-    /// Corrects the first line of a verdict's text, if that calls an object allowed which could not be judged.
-    pub(super) fn without_approval(&self, text: String) -> String {
-        if !self.is_unjudged() || self.verdict.decision == Decision::Deny || text.is_empty() {
-            return text;
-        }
-        let (_, rest) = text.split_once('\n').unwrap_or_default();
-        format!("{} {}\n{rest}", self.verdict.subject, self.unjudged_label())
-    }
-
-    fn write_text(&self, out: &mut dyn Write, exempt: &str) -> anyhow::Result<()> {
+    fn write_text(
+        &self,
+        out: &mut dyn Write,
+        exempt: &Command,
+        destination: &Destination,
+    ) -> anyhow::Result<()> {
         let prefix = self.source.prefix();
         let verdict = &self.verdict;
-        let text = self.without_approval(verdict.explain_with(exempt));
+        let text = verdict.explain_with(exempt, destination);
         let (first, rest) = text.split_once('\n').unwrap_or((&text, ""));
         let least = if self.is_unjudged() { Decision::Warn } else { Decision::Allow };
         let first = Paint::decision(verdict.decision.max(least), first);
@@ -336,7 +328,7 @@ impl LocatedVerdict {
         if self.is_policy() {
             return Ok(());
         }
-        for warning in verdict.short_warnings() {
+        for warning in verdict.short_warnings(destination) {
             writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }
         if !verdict.warnings.is_empty() {

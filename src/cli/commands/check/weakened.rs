@@ -142,7 +142,7 @@ impl Gate<'_> {
 
             let violation = Violation {
                 message: "its file cannot be read at the base, so the change is not known to keep the policy as strict".to_owned(),
-                remedy: "if that is meant, give .firebreak.yaml a new reason, as `relaxedBecause: REASON`".to_owned(),
+                remedy: "if that is meant, give .firebreak.yaml a new reason, as `relaxedBecause: REASON`".into(),
                 enforcement: Enforcement::Deny,
                 ..Violation::new(Reason::PolicyWeakened)
             };

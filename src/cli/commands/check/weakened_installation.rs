@@ -115,7 +115,7 @@ fn removal(subject: &Placed, message: &str) -> LocatedVerdict {
         message: message.to_owned(),
         remedy: format!(
             "if that is meant, first merge this object with the annotation `{RELAXED_BECAUSE}` and a reason"
-        ),
+        ).into(),
         enforcement: Enforcement::Deny,
         ..Violation::new(Reason::PolicyWeakened)
     };

@@ -131,7 +131,7 @@ impl Gate<'_> {
     ) -> anyhow::Result<LocatedVerdict> {
         let violation = Violation {
             message,
-            remedy: remedy.to_owned(),
+            remedy: remedy.into(),
             enforcement: Enforcement::Deny,
             ..Violation::new(Reason::PolicyWeakened)
         };

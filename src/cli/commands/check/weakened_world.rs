@@ -80,7 +80,7 @@ pub(super) fn find(
         };
         let violation = Violation {
             message: format!("the change allows more: {}", short_list(edit.changes)),
-            remedy,
+            remedy: remedy.into(),
             enforcement: Enforcement::Deny,
             ..Violation::new(Reason::PolicyWeakened)
         };

@@ -121,7 +121,7 @@ impl FleetCommand for DatabasesArgs {
             (TableFormat::Text | TableFormat::Wide, Some(_)) => {
                 let explain = move |args: &Self, out: &mut dyn Write| {
                     let report = read(args)?;
-                    write_sanitized(out, |out| text::explain(out, &report.databases))?;
+                    write_sanitized(out, |out| text::explain(out, &report))?;
                     Ok(report)
                 };
                 fleet.print_text(self, explain, out)?

@@ -11,11 +11,13 @@ use anyhow::bail;
 use clap::Args;
 use jiff::Timestamp;
 
+use crate::base::advice::{AdvisedError, advice, command};
 use crate::cli::inputs::cluster::ClusterArgs;
 use crate::cli::inputs::lookup::NotFound;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::selector::SelectorArgs;
+use crate::cli::report::outage::OutageReport;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::write_sanitized;
@@ -62,8 +64,12 @@ impl DatabasesArgs {
         groups.retain(|group| !group.is_scratch || self.name.is_some());
         let now = self.now.unwrap_or_else(Timestamp::now);
         let describe = |group: &Group| DatabaseReport::new(group, inventory, now);
+        let destination = self.cluster.destination();
+        let outages =
+            groups.iter().filter_map(|group| OutageReport::of(inventory, group, now, &destination));
         Ok(DatabasesReport {
             version: crate::cli::report::VERSION,
+            outages: outages.collect(),
             databases: groups.into_iter().filter_map(describe).collect(),
             without_volume: self.without_volume(inventory),
             workloads: count_workloads(inventory, self.namespace.as_deref()),
@@ -88,7 +94,7 @@ impl DatabasesArgs {
                 write_sanitized(out, |out| text::list(out, &report, self.format))?;
             }
             (TableFormat::Text | TableFormat::Wide, Some(_)) => {
-                write_sanitized(out, |it| text::explain(it, &report.databases))?;
+                write_sanitized(out, |out| text::explain(out, &report))?;
             }
         }
         Ok(Outcome::Fine)
@@ -129,16 +135,19 @@ pub(crate) fn select<'i>(
     let (databases, workloads): (Vec<_>, Vec<_>) = named.partition(|it| it.database.is_some());
     match (name.filter(|_| databases.is_empty()), workloads.first()) {
         (None, _) => Ok(databases),
-        (Some(_), Some(group)) if ephemeral_engine(inventory, group).is_some() => bail!(
-            "{group} is a database without a PersistentVolumeClaim, so its data goes with its pod; see `firebreak risks {}/{}`",
-            group.namespace,
-            group.name
-        ),
-        (Some(_), Some(group)) => bail!(
-            "{group} is not recognized as a database; `firebreak init profile {}/{}` drafts a profile for it",
-            group.namespace,
-            group.name
-        ),
+        (Some(_), Some(group)) if ephemeral_engine(inventory, group).is_some() => {
+            bail!(AdvisedError(advice![
+                format!(
+                    "{group} is a database without a PersistentVolumeClaim, so its data goes with its pod; see "
+                ),
+                command!("firebreak risks {}/{}", group.namespace, group.name)
+            ]))
+        }
+        (Some(_), Some(group)) => bail!(AdvisedError(advice![
+            format!("{group} is not recognized as a database; "),
+            command!("firebreak init profile {}/{}", group.namespace, group.name),
+            " drafts a profile for it"
+        ])),
         (Some(name), None) => {
             let databases = groups.iter().filter(|it| it.database.is_some());
             let hint = did_you_mean(nearest(name, databases.map(|it| it.name.as_str())));

@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::assessment::AssessmentReport;
 use crate::base::calendar::format_duration;
+use crate::cli::report::outage::OutageReport;
 use crate::model::assessment::{Assessment, Health, NoBackup};
 use crate::model::inventory::{
     Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, Writer,
@@ -13,6 +14,8 @@ use crate::model::inventory::{
 #[derive(Serialize)]
 pub(super) struct DatabasesReport {
     pub(super) version: &'static str,
+    /// The databases that take no writes.
+    pub(super) outages: Vec<OutageReport>,
     pub(super) databases: Vec<DatabaseReport>,
     /// The databases whose data goes with their pods, each as `ENGINE in KIND NAMESPACE/NAME`.
     #[serde(rename = "withoutVolume")]

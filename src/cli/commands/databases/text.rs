@@ -42,6 +42,7 @@ pub(super) fn list(
             "No databases were recognized (workloads read: {workloads}). `firebreak init profile` drafts a profile for a workload."
         );
     }
+    write_outages(out, report)?;
     let rows = [header(format).map(str::to_owned)].into_iter();
     let rows: Vec<_> = rows.chain(databases.iter().map(|database| row(database, format))).collect();
     if !databases.is_empty() {
@@ -53,6 +54,14 @@ pub(super) fn list(
             "{} has no PersistentVolumeClaim, so its data goes with its pod.",
             escape_to_one_line(database)
         )?;
+    }
+    Ok(())
+}
+
+/// Writes what is down, unless the output is only rows for another program.
+fn write_outages(out: &mut dyn Write, report: &DatabasesReport) -> Result<()> {
+    for outage in report.outages.iter().filter(|_| has_headers()) {
+        writeln!(out, "{}", outage.text())?;
     }
     Ok(())
 }
@@ -77,8 +86,9 @@ pub(super) fn row(database: &DatabaseReport, format: TableFormat) -> [String; 12
 }
 
 /// Writes each fact about each database, with its source.
-pub(super) fn explain(out: &mut dyn Write, databases: &[DatabaseReport]) -> Result<()> {
-    for (index, it) in databases.iter().enumerate() {
+pub(super) fn explain(out: &mut dyn Write, report: &DatabasesReport) -> Result<()> {
+    write_outages(out, report)?;
+    for (index, it) in report.databases.iter().enumerate() {
         let gap = if index == 0 { "" } else { "\n" };
         let title = format!("{} {}/{} ({})", it.kind, it.namespace, name(it), it.engine);
         writeln!(out, "{gap}{}", escape_to_one_line(&title))?;

@@ -70,7 +70,7 @@ pub(super) fn source() -> anyhow::Result<Source> {
         time = time.checked_sub(INTERVAL)?;
         if let Some(denial) = denial_record(
             &request,
-            &admit(Context::preview(&inventory, &policies), &request, now()).verdict,
+            &admit(Context::preview(&inventory, &policies), &request, now()),
             time,
         ) {
             page.add_denial(denial.bounded());

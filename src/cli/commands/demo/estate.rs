@@ -4,6 +4,7 @@ use std::io::Write;
 use std::sync::Arc;
 
 use crate::admit::{Context, admit};
+use crate::base::advice::Destination;
 use crate::base::request::{Request, User};
 use crate::cli::commands::risks::RisksReport;
 use crate::cli::inputs::examples::{now, require_all, world};
@@ -24,12 +25,13 @@ pub(super) fn show(out: &mut dyn Write) -> anyhow::Result<()> {
     let inventory = Inventory::from_objects(&objects, Origin::Recorded);
     let records = RecordParser::default().parse(objects.into_iter().map(Arc::new));
     writeln!(out, "\n`firebreak risks` on the example cluster, with made-up runs:\n")?;
-    RisksReport::of(&inventory, &records, "", now(), &[]).write_overview(out)?;
+    RisksReport::of(&inventory, &records, "", now(), &[], Destination::CURRENT)
+        .write_overview(out)?;
     writeln!(out, "\n`firebreak check` on a suite for its PostgreSQL databases:\n\n{suite}")?;
     let policies = PolicySet::built_in().clone();
     for manifest in read(suite)? {
         let request = Request::create(manifest.object, User::default());
-        let verdict = admit(Context::preview(&inventory, &policies), &request, now()).verdict;
+        let verdict = admit(Context::preview(&inventory, &policies), &request, now());
         writeln!(out, "{}", verdict.explain().trim_end())?;
     }
     Ok(())

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::client::Client;
 use super::parse_response;
 use super::shop::{DATABASE, PRIMARY, REPLICA_LABEL, deletion_review, kill_review};
-use crate::base::shell::shell_quote;
+use crate::base::advice::shell_quote;
 use crate::cli::terminal::style::Paint;
 use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT};
 use crate::guard::judge::Decision;

@@ -6,7 +6,9 @@ use super::report::{Check, Finding, Status, counted};
 use crate::api::backup_defaults::BackupDefaultsStatus;
 use crate::api::experiment::restore::RestoreMethod;
 use crate::api::policy::GROUP;
+use crate::backup::enabling_step;
 use crate::backup::{KIND, PREREQUISITES_MET};
+use crate::base::advice::{Advice, Destination, advice, command};
 use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
@@ -32,9 +34,9 @@ pub(super) fn check_copies(observed: &Observation) -> Vec<Finding> {
                 "{reference} is a restored copy from {} ago, and has no backups",
                 format_age(age)
             );
-            let fix = format!(
-                "if it is no longer needed, run: firebreak restore {}/{} --discard",
-                reference.namespace, reference.name
+            let fix = Advice::run(
+                "if it is no longer needed, run",
+                command!("firebreak restore {}/{} --discard", reference.namespace, reference.name),
             );
             findings.push(Check::Backups.finding(Status::Warning, message).fix(fix));
         }
@@ -62,13 +64,25 @@ fn check_defaults(defaults: &Object) -> Vec<Finding> {
     }
     let mut findings = Vec::new();
     if prerequisites.status != "True" {
+        // The status has this step for a reader of the current context.
+        let enabling = enabling_step(defaults);
+        let stored = enabling.as_ref().map(|step| step.sentence(Destination::CURRENT));
+        let is_stored = |line: &&str| stored.as_deref() == Some(line);
+        let enabling =
+            enabling.filter(|_| prerequisites.message.lines().any(|line| is_stored(&line)));
+        let others = prerequisites.message.lines().filter(|line| !is_stored(line));
+
+        let wait = command!(
+            "kubectl wait --for=condition={} backupdefaults/{}",
+            PREREQUISITES_MET,
+            defaults.reference().name
+        );
+        let fix =
+            enabling.unwrap_or_default().next(Advice::run("once all of that is done, run", wait));
         findings.push(
             warning(format!("{name} cannot add backups yet"))
-                .details(prerequisites.message.lines().map(str::to_owned))
-                .fix(format!(
-                    "do each of these, and then run: kubectl wait --for=condition={PREREQUISITES_MET} backupdefaults/{}",
-                    defaults.reference().name
-                )),
+                .details(others.map(str::to_owned))
+                .fix(fix),
         );
     }
     if !status.unprotected.is_empty() {
@@ -80,17 +94,18 @@ fn check_defaults(defaults: &Object) -> Vec<Finding> {
             )
         });
         findings.push(
-            warning(format!("{name} selects {count} without backups"))
-                .details(lines)
-                .fix("do what each line says; for any other, run the commands that `firebreak plan --backup --context` prints for it"),
+            warning(format!("{name} selects {count} without backups")).details(lines).fix(advice![
+                "do what each line says; for any other, run the commands that ",
+                command!("firebreak plan --backup --context"),
+                " prints for it"
+            ]),
         );
     }
     if findings.is_empty() {
         let count = counted(status.injected.unwrap_or(0) as usize, "database");
-        let message = format!(
-            "{name} has configured the backups of {count}; `firebreak backups` shows whether they succeed"
-        );
-        findings.push(Check::Backups.finding(Status::Ok, message));
+        let message = format!("{name} has configured the backups of {count}");
+        let check = advice![command!("firebreak backups"), " shows whether they succeed"];
+        findings.push(Check::Backups.finding(Status::Ok, message).fix(check));
     }
     findings
 }

@@ -1,17 +1,34 @@
 //! Checks a stored policy that replaces the built-in `baseline`. Whatever it leaves out, nothing else adds.
 
+use serde_json::{Value, json};
+
 use super::observation::Observation;
 use super::report::{Check, Finding, Status};
 use crate::api::history::intervention::Area;
 use crate::api::policy::edition::Edition;
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::{Advice, Command, advice, command};
 use crate::base::object::Object;
 use crate::cli::terminal::columns::short_list;
 use crate::guard::policy::{BASELINE, Policy, PolicySet};
 use crate::model::inventory::{Group, Inventory};
 
 /// The advice that brings every guard back.
-pub(super) const RESTORE: &str = "go back to the built-in policy with `kubectl delete blastradiuspolicy baseline`, and remove it from Git too; `firebreak init policy` drafts one to adapt";
+/// Returns the command that merges settings into the spec of policies.
+pub(super) fn patch_policies(names: &[&str], spec: &Value) -> Command {
+    let patch = command!("--type merge --patch {}", json!({"spec": spec}));
+    command!("kubectl patch blastradiuspolicies").args(names).append(patch)
+}
+
+pub(super) fn restore() -> Advice {
+    advice![
+        "go back to the built-in policy with ",
+        command!("kubectl delete blastradiuspolicy baseline"),
+        ", and remove it from Git too; ",
+        command!("firebreak init policy"),
+        " drafts one to adapt"
+    ]
+}
 
 /// Something that the built-in policy does for every database.
 struct Guard {
@@ -92,7 +109,7 @@ fn missing_guards(stored: &Object, inventory: &Inventory, policies: &PolicySet) 
             "the stored policy baseline replaces the built-in one, and lacks its guards",
         )
     };
-    Some(Check::Guards.finding(status, message).details(missing).fix(RESTORE))
+    Some(Check::Guards.finding(status, message).details(missing).fix(restore()))
 }
 
 /// Earlier CRDs stored `state: Any` in a policy that did not set it, so the value does not show that anyone chose it.
@@ -102,9 +119,10 @@ fn any_state(stored: &Object) -> Option<Finding> {
     }
 
     let message = "the policy baseline has limits.database.state: Any, so chaos may hit a database that is unhealthy, upgrading or restoring";
-    Some(Check::Guards.finding(Status::Warning, message).fix(
-        r#"unless you mean it, run `kubectl patch blastradiuspolicy baseline --type merge --patch '{"spec":{"limits":{"database":{"state":null}}}}'`"#,
-    ))
+    Some(Check::Guards.finding(Status::Warning, message).fix(advice![
+        "unless you mean it, run ",
+        patch_policies(&[BASELINE], &json!({"limits": {"database": {"state": null}}}))
+    ]))
 }
 
 #[cfg(test)]

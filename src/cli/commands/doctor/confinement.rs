@@ -10,8 +10,9 @@ use serde_json::json;
 use super::observation::Observation;
 use super::observe::{dry_run, send};
 use super::report::{Check, Finding, Status};
-use super::webhook::REINSTALL;
+use super::webhook::reinstall;
 use crate::admit::ping::DRY_RUN_NAME;
+use crate::base::advice::advice;
 use crate::server::manifests::NAME;
 
 const DENIED_BY: &str = "ValidatingAdmissionPolicy 'firebreak-confinement'";
@@ -46,7 +47,7 @@ pub(super) fn check(observed: &Observation) -> Finding {
                 Status::Problem,
                 "firebreak's ServiceAccount is not confined, so its token can give full control of the cluster",
             )
-            .fix(format!("on Kubernetes 1.30 or later, which firebreak needs, {REINSTALL}")),
+            .fix(advice!["on Kubernetes 1.30 or later, which firebreak needs, ", reinstall()]),
         Err(error) => {
             let mut finding = check.not_verified(
                 "no dry run has confirmed that firebreak's ServiceAccount is confined",

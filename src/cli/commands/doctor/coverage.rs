@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::gitops;
 use crate::base::request::User;
 use crate::chaos::{Permission, is_granted_on};
@@ -17,7 +18,9 @@ use crate::model::inventory::{
 
 pub(super) const VIEWER: &str = "list what the ClusterRole firebreak-viewer allows";
 
-const LIMIT_DATABASES: &str = "apply the policies that `firebreak init policy` drafts";
+fn limit_databases() -> Advice {
+    advice!["apply the policies that ", command!("firebreak init policy"), " drafts"]
+}
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
     let mut findings: Vec<Finding> = emergency_stops(observed).collect();
@@ -61,7 +64,7 @@ fn future_databases(set: &PolicySet) -> Option<Finding> {
     let denying = || set.policies().iter().filter(|policy| denies(policy));
     let message = "no policy that denies has database limits, so chaos may hit the primary of a database that is added later";
     (denying().next().is_some() && !denying().any(Policy::has_database_limits))
-        .then(|| Check::Databases.finding(Status::Warning, message).fix(LIMIT_DATABASES))
+        .then(|| Check::Databases.finding(Status::Warning, message).fix(limit_databases()))
 }
 
 /// Says how much is covered only by policies that deny nothing.
@@ -99,7 +102,10 @@ fn emergency_stops(observed: &Observation) -> impl Iterator<Item = Finding> {
         let name = &stop.reference().name;
         Check::Cluster
             .finding(Status::Warning, format!("EmergencyStop {name} denies chaos in its scope"))
-            .fix(format!("when the incident is over, run `firebreak resume --stop {name}`"))
+            .fix(advice![
+                "when the incident is over, run ",
+                command!("firebreak resume --stop {}", name)
+            ])
     })
 }
 
@@ -200,14 +206,14 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         finding.details.push("its policies are not enforced".to_owned());
     } else if protecting.is_empty() {
         finding.details.push("no policy with `enforcement: Deny` protects it".to_owned());
-        fixes.push(format!("{LIMIT_DATABASES}, or widen spec.protects of a policy"));
+        fixes.push(advice![limit_databases(), ", or widen spec.protects of a policy"]);
     } else if protecting.iter().any(|policy| policy.limits_databases()) {
         finding.details.push(format!("protected by {names}"));
     } else {
         finding.details.push(format!(
             "no database limit covers it: {names} would let chaos hit its primary and its quorum"
         ));
-        fixes.push(LIMIT_DATABASES.to_owned());
+        fixes.push(limit_databases());
     }
     finding.details.extend(database.warning.clone());
     finding.details.extend(health.and_then(Health::replica_remark));
@@ -219,10 +225,10 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
         } else {
             "annotate it as in docs/reference/databases.md"
         };
-        fixes.push(fix.to_owned());
+        fixes.push(fix.into());
     } else if matches!(database.writer, Writer::Untold { .. }) && !database.paused {
         finding.details.push("every member is protected as if it were the primary".to_owned());
-        fixes.push(format!("if no failover is in progress, {}", how_to_find_primary(group)));
+        fixes.push(advice!["if no failover is in progress, ", how_to_find_primary(group)]);
     }
     if let Some((detail, fix)) = trouble(group, database, health) {
         finding.details.extend(detail);
@@ -230,7 +236,7 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
     }
     if !fixes.is_empty() {
         finding.status = Status::Warning;
-        finding.fix = Some(fixes.join("; "));
+        finding.fix = Some(fixes.into_iter().fold(Advice::default(), Advice::and));
     }
     finding
 }
@@ -240,7 +246,7 @@ fn trouble(
     group: &Group,
     database: &Database,
     health: Option<Health<'_>>,
-) -> Option<(Option<String>, String)> {
+) -> Option<(Option<String>, Advice)> {
     let ailing = health.filter(|health| health.needs_attention());
     let is_down = health.map_or(0, Health::count_up) == 0;
     let (detail, fix) = if let Some(reason) = ailing.and_then(Health::complaint) {
@@ -256,13 +262,13 @@ fn trouble(
             "when the work on it is done, resume it",
         )
     } else {
-        let fix = format!(
-            "see which members are down: `firebreak databases {}/{}`",
-            group.namespace, group.name
-        );
+        let fix = advice![
+            "see which members are down: ",
+            command!("firebreak databases {}/{}", group.namespace, group.name)
+        ];
         return ailing.map(|_| (None, fix));
     };
-    Some((Some(detail), fix.to_owned()))
+    Some((Some(detail), fix.into()))
 }
 
 fn has_database_limits(group: &Group, set: &PolicySet, inventory: &Inventory) -> bool {
@@ -280,19 +286,20 @@ fn broken_backups(database: Assessment<'_>) -> Option<Finding> {
     let status = if worst.kind() == ProblemKind::Missing { Status::Note } else { Status::Warning };
     let Group { namespace, name, .. } = database.group;
     let finding = Check::Databases.finding(status, database.describe(&worst));
-    Some(finding.fix(format!("see `firebreak risks {namespace}/{name}`")))
+    Some(finding.fix(advice!["see ", command!("firebreak risks {}/{}", namespace, name)]))
 }
 
-fn how_to_find_primary(group: &Group) -> String {
+fn how_to_find_primary(group: &Group) -> Advice {
     if families().any(|family| group.api_group == family.group) {
-        format!(
-            "see why its operator reports no primary: `firebreak databases {}/{}`",
-            group.namespace, group.name
-        )
+        advice![
+            "see why its operator reports no primary: ",
+            command!("firebreak databases {}/{}", group.namespace, group.name)
+        ]
     } else {
         format!(
             "annotate its workload with {ROLE_LABEL}=KEY=VALUE, a label that only the primary has"
         )
+        .into()
     }
 }
 

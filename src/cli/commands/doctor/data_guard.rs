@@ -2,7 +2,8 @@
 
 use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status};
-use super::webhook::{GET_CONFIGURATIONS, REINSTALL, fix_guard};
+use super::webhook::{GET_CONFIGURATIONS, fix_guard, reinstall};
+use crate::base::advice::{advice, command};
 use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::watch::policies;
 use crate::guard::deletion::{owner_plural, unguarded_owners};
@@ -79,7 +80,7 @@ fn malfunction(observed: &Observation, webhooks: &[Webhook]) -> Option<Finding> 
         return Some(
             check
                 .finding(Status::NotVerified, message)
-                .fix(format!("with the release of this command, {REINSTALL}")),
+                .fix(advice!["with the release of this command, ", reinstall()]),
         );
     }
     match &observed.data_dry_run {
@@ -199,7 +200,10 @@ fn leftover_volumes(policies: &PolicySet, inventory: &Inventory) -> Option<Findi
             "no policy keeps the volumes of {group} any more, but they are still set to Retain"
         ),
     );
-    Some(finding.fix("`firebreak backups --volumes -o wide` prints the commands that give each its first reclaim policy back"))
+    Some(finding.fix(advice![
+        command!("firebreak backups --volumes -o wide"),
+        " prints the commands that give each its first reclaim policy back"
+    ]))
 }
 
 /// Says which databases the registered guard protects.

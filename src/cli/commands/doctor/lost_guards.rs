@@ -9,6 +9,7 @@ use super::observation::Observation;
 use super::report::{Check, Finding, Status};
 use crate::api::history::intervention::{Area, EndedGuard, Intervention};
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::format_duration;
 use crate::cli::terminal::columns::short_list;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
@@ -24,7 +25,7 @@ use crate::server::manifests::rbac::may_keep_volumes;
 const PERIOD: Duration = Duration::from_hours(7 * 24);
 
 /// Returns the advice that guards every database. Unlike a new draft, it enforces at once, and replaces no policy.
-fn guard_all(inventory: &Inventory) -> String {
+fn guard_all(inventory: &Inventory) -> Advice {
     let mut spec = json!({"edition": 2027, "protects": {"databases": ["*"]}});
     // The edition keeps volumes, and without the permission that would be the next problem.
     if !may_keep_volumes(inventory) {
@@ -32,7 +33,7 @@ fn guard_all(inventory: &Inventory) -> String {
     }
     let policy = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"generateName": "databases-"}, "spec": spec});
-    format!("guard every database with `echo '{policy}' | kubectl create --filename -`")
+    advice!["guard every database with ", command!("echo {} | kubectl create --filename -", policy)]
 }
 
 pub(super) async fn recent_interventions(
@@ -103,10 +104,16 @@ pub(super) fn check(
                 "these are no longer guarded, since {user} changed or deleted {object} at {:.0}",
                 time.0
             );
-            findings.push(Check::Guards.finding(Status::Problem, message).details(open).fix(format!(
-                "apply {object} again as it was, or else {guard_all}; if the change was meant, this ends {} after it",
-                format_duration(PERIOD)
-            )));
+            findings.push(Check::Guards.finding(Status::Problem, message).details(open).fix(
+                advice![
+                    format!("apply {object} again as it was, or else "),
+                    &guard_all,
+                    format!(
+                        "; if the change was meant, this ends {} after it",
+                        format_duration(PERIOD)
+                    )
+                ],
+            ));
         }
     }
     if findings.is_empty() {
@@ -135,11 +142,12 @@ fn unguarded_released_volumes(inventory: &Inventory, policies: &PolicySet) -> Op
         "no policy guards data, so the kept volumes {names} can be freed without a confirmation"
     );
     let guard_all = guard_all(inventory);
-    Some(
-        Check::Guards
-            .finding(Status::Warning, message)
-            .fix(format!("{guard_all}; `firebreak backups --volumes` says whose data they hold")),
-    )
+    Some(Check::Guards.finding(Status::Warning, message).fix(advice![
+        guard_all,
+        "; ",
+        command!("firebreak backups --volumes"),
+        " says whose data they hold"
+    ]))
 }
 
 /// Only a policy that guards data has volumes kept.
@@ -153,7 +161,11 @@ fn by_kept_volumes(inventory: &Inventory, policies: &PolicySet) -> Option<Findin
         .filter(|names| !names.is_empty())?;
     let message = format!("a policy has guarded the data of {names}, and none does now");
     let guard_all = guard_all(inventory);
-    Some(Check::Guards.finding(Status::Problem, message).fix(format!(
-        "apply that policy again, or else {guard_all}; if it was meant to go, run what `firebreak backups --volumes -o wide` prints"
-    )))
+    Some(Check::Guards.finding(Status::Problem, message).fix(advice![
+        "apply that policy again, or else ",
+        guard_all,
+        "; if it was meant to go, run what ",
+        command!("firebreak backups --volumes -o wide"),
+        " prints"
+    ]))
 }

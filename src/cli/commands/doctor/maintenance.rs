@@ -1,7 +1,11 @@
 //! Reports the policies that hold maintenance to their limits for chaos, and the overrides in force.
 
+use serde_json::json;
+
+use super::baseline::patch_policies;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status};
+use crate::base::advice::advice;
 use crate::guard::policy::{Enforcement, PolicySet};
 use crate::model::inventory::Inventory;
 
@@ -18,10 +22,7 @@ pub(super) fn check_policies(observed: &Observation, policies: &PolicySet) -> Op
     (!names.is_empty()).then(|| {
         Check::Deletions
             .finding(Status::Note, "some policies judge evictions as chaos, so their windows, quotas and backup ages can block a drain")
-            .fix(format!(
-                r#"run `kubectl patch blastradiuspolicies {} --type merge --patch '{{"spec":{{"drains":{{"judgeAs":"Maintenance"}}}}}}'`, or make that change in Git"#,
-                names.join(" ")
-            ))
+            .fix(advice!["run ", patch_policies(&names, &json!({"drains": {"judgeAs": "Maintenance"}})), ", or make that change in Git"])
     })
 }
 
@@ -34,9 +35,11 @@ pub(super) fn check_overrides(
         .overrides(inventory, observed.now)
         .into_iter()
         .map(|own| {
-            Check::Overrides
-                .finding(Status::Problem, own.to_string())
-                .fix(format!("when the work is done, run `{}`", own.end_command()))
+            Check::Overrides.finding(Status::Problem, own.to_string()).fix(
+                own.how_to_approve()
+                    .unwrap_or_default()
+                    .and(advice!["when the work is done, run ", own.end_command()]),
+            )
         })
         .collect()
 }

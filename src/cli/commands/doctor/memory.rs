@@ -92,7 +92,7 @@ mod tests {
         );
         assert_eq!(compare(&json!({"limits": {"memory": "0"}}), larger), None);
         let fix = compare(default, larger).unwrap().fix.unwrap();
-        assert!(fix.contains("resources.limits.memory=896Mi"), "{fix}");
+        assert!(fix.plain().contains("resources.limits.memory=896Mi"), "{fix:?}");
         assert_eq!(compare(&json!({"limits": {"memory": "896Mi"}}), larger), None);
     }
 }

@@ -31,7 +31,6 @@ use std::io::Write;
 use clap::Args;
 
 use crate::cli::inputs::fleet::{Fleet, FleetCommand};
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::terminal::sanitize::sanitize_text;
@@ -76,9 +75,9 @@ impl DoctorArgs {
             None => diagnose(&observed),
         };
         let is_diagnosis = self.rollback_to.is_none() && !self.upgrade;
-        let protection = is_diagnosis.then(|| Protection::of(&observed, &findings));
-        let mut report = DoctorReport::new(observed.namespace, protection, findings);
-        report.add_flags(&ClusterFlags::of(&self.live));
+        let destination = self.live.destination();
+        let protection = is_diagnosis.then(|| Protection::of(&observed, &findings, &destination));
+        let report = DoctorReport::new(observed.namespace, protection, findings, &destination);
         match self.format {
             Format::Text => {
                 write!(out, "{}", sanitize_text(&report.text(self.verbose || !is_diagnosis)))?;

@@ -6,11 +6,11 @@ use super::access::{Access, Purpose};
 use super::coverage::VIEWER;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status, counted};
-use super::webhook::REINSTALL;
+use super::webhook::reinstall;
 use crate::api::policy::edition::effective_spec;
 use crate::api::policy::{GROUP, POLICY};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::request::User;
-use crate::base::shell::shell_quote;
 use crate::chaos::{self, Permission, Rule};
 use crate::guard::policy::with_built_in;
 use crate::model::inventory::Inventory;
@@ -72,23 +72,27 @@ fn core(granted: &Granted) -> Finding {
     lacking.details(missing).fix(if others.is_empty() {
         grant_watches(&reads)
     } else {
-        REINSTALL.to_owned()
+        reinstall()
     })
 }
 
 /// Returns the commands that let firebreak watch more kinds. No reinstallation would do that for the
 /// kinds of a user's own profile.
-fn grant_watches(missing: &[&Access]) -> String {
+fn grant_watches(missing: &[&Access]) -> Advice {
     let resource = |access: &&Access| {
         format!("{}.{}", access.resource, access.group).trim_end_matches('.').to_owned()
     };
     let resources = Vec::from_iter(missing.iter().map(resource).collect::<BTreeSet<_>>());
-    let role =
-        shell_quote(&format!("firebreak-watch-{}", resources.first().map_or("", String::as_str)));
-    format!(
-        "run `kubectl create clusterrole {role} --verb list,watch --resource {} && kubectl label clusterrole {role} {AGGREGATE_LABEL}=true`",
-        resources.iter().map(|resource| shell_quote(resource)).collect::<Vec<_>>().join(",")
-    )
+    let role = format!("firebreak-watch-{}", resources.first().map_or("", String::as_str));
+    let create = command!(
+        "kubectl create clusterrole {} --verb list,watch --resource {}",
+        role,
+        resources.join(",")
+    );
+    advice![
+        "run ",
+        create.append(command!("&& kubectl label clusterrole {} {}=true", role, AGGREGATE_LABEL))
+    ]
 }
 
 /// Leaving out the role is supported, so it is a problem only if a policy relies on it.
@@ -132,7 +136,7 @@ fn runs(observed: &Observation, granted: &Granted, inventory: &Inventory) -> Fin
             check.finding(Status::Warning, "firebreak may inject only some kinds of faults");
         return partial
             .details(missing)
-            .fix(format!("{REINSTALL}, to update the ClusterRole firebreak-injections"));
+            .fix(advice![reinstall(), ", to update the ClusterRole firebreak-injections"]);
     }
     runs_without_cluster_role_binding(observed, inventory)
 }
@@ -226,10 +230,8 @@ fn secrets(observed: &Observation, granted: &Granted) -> Option<Finding> {
                 .finding(Status::Ok, "RBAC lets firebreak read the credentials that probes name; whether they exist was not checked"),
         );
     }
-    let fix = format!(
-        "{}; if runs.probeSecrets is set, add the Secret to it",
-        enabling::advice("NAMESPACE")
-    );
+    let fix =
+        enabling::advice("NAMESPACE").and("if runs.probeSecrets is set, add the Secret to it");
     let unreadable = Check::Probes
         .finding(Status::Problem, "firebreak may not read credentials that probes name");
     Some(unreadable.details(missing).fix(fix))

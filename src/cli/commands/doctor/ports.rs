@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::observation::{DryRun, Observation};
 use super::report::{Check, Finding, Status};
 use crate::admit::ping::{self, Callers, PortReport};
+use crate::base::advice::{advice, command};
 use crate::base::object::Object;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::webhook_state::{CallFailure, policy_ping, stop_ping};
@@ -65,7 +66,8 @@ fn check_scrapes(report: &PortReport, cluster: &ClusterCache) -> Finding {
     }
 
     let (key, value) = METRICS_LABEL;
-    let command = |namespace: &str| format!("`kubectl label namespace {namespace} {key}={value}`");
+    let command =
+        |namespace: &str| command!("kubectl label namespace {} {}={}", namespace, key, value);
     let silent = "nothing scrapes the metrics, so no alert can fire";
 
     // Where a NetworkPolicy drops the scraper's packets, the server never learns of it.
@@ -79,7 +81,7 @@ fn check_scrapes(report: &PortReport, cluster: &ClusterCache) -> Finding {
         };
         return Check::Ports
             .finding(Status::Warning, format!("{silent}: {cause}"))
-            .fix(format!("if your monitoring runs there, run {}", command(namespace)));
+            .fix(advice!["if your monitoring runs there, run ", command(namespace)]);
     }
 
     let message = if is_recent {
@@ -87,10 +89,10 @@ fn check_scrapes(report: &PortReport, cluster: &ClusterCache) -> Finding {
     } else {
         silent
     };
-    Check::Ports.finding(Status::Note, message).fix(format!(
-        "set up a scraper as in docs/guides/operations.md, and admit its namespace with {}",
+    Check::Ports.finding(Status::Note, message).fix(advice![
+        "set up a scraper as in docs/guides/operations.md, and admit its namespace with ",
         command("NAMESPACE")
-    ))
+    ])
 }
 
 fn scraper_namespaces(cluster: &ClusterCache) -> impl Iterator<Item = &str> {

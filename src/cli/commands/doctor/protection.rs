@@ -4,10 +4,14 @@ use std::fmt::{self, Display};
 
 use serde::Serialize;
 
+use serde_json::json;
+
+use super::baseline::patch_policies;
 use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status, counted};
 use super::{baseline, data_guard};
 use crate::api::history::intervention::Area;
+use crate::base::advice::{Advice, Destination, advice, command};
 use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, GroupId, Inventory};
 
@@ -132,7 +136,11 @@ impl Area {
 }
 
 impl Protection {
-    pub(super) fn of(observed: &Observation, findings: &[Finding]) -> Self {
+    pub(super) fn of(
+        observed: &Observation,
+        findings: &[Finding],
+        destination: &Destination,
+    ) -> Self {
         let inventory = observed.cluster.inventory();
         let policies = crate::cluster::k8s::watch::policies(&observed.cluster);
         let guards = Area::ALL.map(|area| {
@@ -142,17 +150,17 @@ impl Protection {
                 None => guard,
             }
         });
-        Self { next_step: next_step(&guards, &policies, findings), guards }
+        Self { next_step: next_step(&guards, &policies, findings).sentence(destination), guards }
     }
 }
 
 /// Returns a problem for each guard that is not installed, or has no policy.
 pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Vec<Finding> {
-    let guards = Protection::of(observed, findings).guards;
+    let guards = Protection::of(observed, findings, Destination::CURRENT).guards;
     let missing = guards.iter().filter_map(|guard| {
         let fix = match guard.state {
-            State::Off => TURN_ON,
-            State::NoPolicy if guard.overridden == 0 => baseline::RESTORE,
+            State::Off => TURN_ON.into(),
+            State::NoPolicy if guard.overridden == 0 => baseline::restore(),
             State::Enforced
             | State::Partial
             | State::Watched
@@ -166,7 +174,7 @@ pub(super) fn missing_guards(observed: &Observation, findings: &[Finding]) -> Ve
     missing.collect()
 }
 
-fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> String {
+fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> Advice {
     let has = |state| guards.iter().any(|guard| guard.state == state);
     let first = |status| findings.iter().find(|finding| finding.status == status);
     let failed = first(Status::Problem).or_else(|| first(Status::NotVerified));
@@ -174,24 +182,24 @@ fn next_step(guards: &[Guard], policies: &PolicySet, findings: &[Finding]) -> St
         return fix.clone();
     }
     if let Some(Finding { check, message, .. }) = failed {
-        return format!("see \"{}\" below: {message}", check.heading());
+        return format!("see \"{}\" below: {message}", check.heading()).into();
     }
     if has(State::Watched) || guards.iter().any(|guard| guard.watched > 0) {
         return enforce(policies);
     }
     if has(State::NoPolicy) || has(State::Partial) {
-        return "guard the other databases, as \"Databases\" and \"Data\" say below".to_owned();
+        return "guard the other databases, as \"Databases\" and \"Data\" say below".into();
     }
     match first(Status::Warning) {
         Some(Finding { check, message, .. }) => {
-            format!("see \"{}\" below: {message}", check.heading())
+            format!("see \"{}\" below: {message}", check.heading()).into()
         }
-        None => "find the weak spots of your databases with `firebreak risks`".to_owned(),
+        None => advice!["find the weak spots of your databases with ", command!("firebreak risks")],
     }
 }
 
 /// Returns the advice that enforces the policies which deny nothing yet.
-pub(super) fn enforce(policies: &PolicySet) -> String {
+pub(super) fn enforce(policies: &PolicySet) -> Advice {
     let names: Vec<&str> = policies
         .policies()
         .iter()
@@ -199,16 +207,16 @@ pub(super) fn enforce(policies: &PolicySet) -> String {
         .map(|policy| policy.name.as_str())
         .collect();
     let action = if names.is_empty() {
-        "remove deletions.enforcement from the policies".to_owned()
+        "remove deletions.enforcement from the policies".into()
     } else {
-        format!(
-            r#"run `kubectl patch blastradiuspolicies {} --type merge --patch '{{"spec":{{"enforcement":"Deny"}}}}'`"#,
-            names.join(" ")
-        )
+        advice!["run ", patch_policies(&names, &json!({"enforcement": "Deny"}))]
     };
-    format!(
-        "once `firebreak denials --audit --context` lists nothing that you want to allow, {action}"
-    )
+    advice![
+        "once ",
+        command!("firebreak denials --audit --context"),
+        " lists nothing that you want to allow, ",
+        action
+    ]
 }
 
 impl Display for Guard {
@@ -287,11 +295,10 @@ mod tests {
         // The policies of these tests lack guards on purpose, and nothing keeps their volumes.
         let mut findings = diagnose(observed);
         findings.retain(|finding| {
-            finding.fix.as_deref() != Some(baseline::RESTORE)
-                && !finding.message.contains("is not retained")
+            finding.fix != Some(baseline::restore()) && !finding.message.contains("is not retained")
         });
 
-        let protection = Protection::of(observed, &findings);
+        let protection = Protection::of(observed, &findings, Destination::CURRENT);
         assert_eq!(protection.guards.each_ref().map(|guard| guard.state), states, "{protection}");
         assert!(protection.to_string().contains(text), "{protection}");
     }

@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use serde::Serialize;
 
 use super::protection::Protection;
+use crate::base::advice::{Advice, Destination};
 use crate::base::object::escape_to_one_line;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::style::Paint;
@@ -55,12 +55,12 @@ pub(super) enum Status {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub(super) struct Finding {
+pub(super) struct Finding<Fix = Advice> {
     pub(super) check: Check,
     pub(super) status: Status,
     pub(super) message: String,
     pub(super) details: Vec<String>,
-    pub(super) fix: Option<String>,
+    pub(super) fix: Option<Fix>,
 }
 
 impl Check {
@@ -87,7 +87,7 @@ impl Finding {
         self
     }
 
-    pub(super) fn fix(mut self, fix: impl Into<String>) -> Self {
+    pub(super) fn fix(mut self, fix: impl Into<Advice>) -> Self {
         self.fix = Some(fix.into());
         self
     }
@@ -101,7 +101,7 @@ pub(super) struct DoctorReport {
     namespace: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     protection: Option<Protection>,
-    findings: Vec<Finding>,
+    findings: Vec<Finding<String>>,
     summary: DoctorSummary,
 }
 
@@ -118,6 +118,7 @@ impl DoctorReport {
         namespace: String,
         protection: Option<Protection>,
         findings: Vec<Finding>,
+        destination: &Destination,
     ) -> Self {
         let count = |status| findings.iter().filter(|it| it.status == status).count();
         let summary = DoctorSummary {
@@ -125,16 +126,16 @@ impl DoctorReport {
             warnings: count(Status::Warning),
             not_verified: count(Status::NotVerified),
         };
-        Self { version: VERSION, namespace, protection, findings, summary }
-    }
 
-    /// Points the commands in its advice at the cluster that was checked.
-    pub(super) fn add_flags(&mut self, flags: &ClusterFlags) {
-        let fixes = self.findings.iter_mut().filter_map(|finding| finding.fix.as_mut());
-        let next_step = self.protection.as_mut().map(|protection| &mut protection.next_step);
-        for advice in fixes.chain(next_step) {
-            *advice = flags.add_to_advice(advice);
-        }
+        let render = |Finding { check, status, message, details, fix }: Finding| Finding {
+            check,
+            status,
+            message,
+            details,
+            fix: fix.map(|fix| fix.sentence(destination)),
+        };
+        let findings = findings.into_iter().map(render).collect();
+        Self { version: VERSION, namespace, protection, findings, summary }
     }
 
     /// Returns the outcome. A check that failed to run does not count as passed.
@@ -150,7 +151,7 @@ impl DoctorReport {
     pub(super) fn text(&self, is_verbose: bool) -> String {
         let mut text = self.protection.as_ref().map(ToString::to_string).unwrap_or_default();
         let mut heading = None;
-        let is_shown = |finding: &&Finding| {
+        let is_shown = |finding: &&Finding<String>| {
             is_verbose || ![Status::Ok, Status::Note].contains(&finding.status)
         };
         for finding in self.findings.iter().filter(is_shown) {
@@ -192,7 +193,7 @@ impl DoctorReport {
         let mut passed = Vec::new();
         for check in checks {
             let findings = || self.findings.iter().filter(|finding| finding.check == check);
-            let notes: Vec<&Finding> =
+            let notes: Vec<&Finding<String>> =
                 findings().filter(|finding| finding.status == Status::Note).collect();
             if let [first, others @ ..] = notes.as_slice() {
                 let more = if others.is_empty() {
@@ -238,7 +239,7 @@ mod tests {
 
     fn report(statuses: &[Status]) -> DoctorReport {
         let findings = statuses.iter().map(|it| Check::Runs.finding(*it, "message"));
-        DoctorReport::new(String::new(), None, findings.collect())
+        DoctorReport::new(String::new(), None, findings.collect(), Destination::CURRENT)
     }
 
     #[test]
@@ -255,7 +256,8 @@ mod tests {
         let mut findings = vec![Check::Databases.finding(Status::Ok, "healthy"); 50];
         findings.extend(vec![Check::Backups.finding(Status::Note, "no backup").fix("add one"); 50]);
         let text = |findings: &[Finding]| {
-            DoctorReport::new(String::new(), None, findings.to_vec()).text(false)
+            DoctorReport::new(String::new(), None, findings.to_vec(), Destination::CURRENT)
+                .text(false)
         };
         let short = text(&findings);
         assert!(short.lines().count() == 5 && short.contains("no backup (and 49 more)"), "{short}");
@@ -269,7 +271,8 @@ mod tests {
     fn text_shortens_details_and_lets_no_message_forge_a_line() {
         let finding = Check::Runs.finding(Status::Note, "off\n  ok  forged");
         let finding = finding.details((0..11).map(|it| it.to_string())).fix("enable");
-        let text = DoctorReport::new(String::new(), None, vec![finding]).text(true);
+        let text =
+            DoctorReport::new(String::new(), None, vec![finding], Destination::CURRENT).text(true);
         let lines: Vec<&str> = text.lines().map(str::trim).collect();
         assert!(lines[1].ends_with("forged"), "{text}");
         assert_eq!(lines[9..12], ["7", "and 3 more", "fix: enable"]);

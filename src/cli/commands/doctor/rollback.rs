@@ -16,6 +16,7 @@ use super::observe::send;
 use super::report::{Check, Finding, Status};
 use crate::api::crds::spec_schema;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY, VERSION};
+use crate::base::advice::{advice, command};
 use crate::base::object::{Field, Object};
 use crate::guard::policy::{BASELINE, WORKLOAD_KINDS};
 use crate::model::inventory::{families, shipped_profiles};
@@ -143,7 +144,10 @@ fn lost_baseline(stored: &StoredObjects, version: &str) -> Option<Finding> {
     }
 
     let message = format!("in {version}, the built-in policies would no longer guard the cluster");
-    let fix = "store them first: `firebreak init policy | kubectl apply --filename -`";
+    let fix = advice![
+        "store them first: ",
+        command!("firebreak init policy | kubectl apply --filename -")
+    ];
     Some(Check::Rollback.finding(Status::Problem, message).fix(fix))
 }
 

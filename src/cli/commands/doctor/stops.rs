@@ -7,7 +7,8 @@ use kube::Client;
 
 use super::observation::{Observation, StopDryRuns};
 use super::report::{Check, Finding, Status};
-use super::webhook::REINSTALL;
+use super::webhook::reinstall;
+use crate::base::advice::advice;
 use crate::cluster::k8s::chaos;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::model::inventory::{Inventory, Origin};
@@ -78,16 +79,17 @@ pub(super) fn check_dry_runs(observed: &Observation) -> Finding {
             .finding(Status::Ok, format!("{permitted}; {evidence}"))
             .details(all.iter().map(|(object, _)| object.to_string()));
     } else if has(StopErrorKind::ToolDown) {
-        (Status::Problem, "restore the tool's controller, which serves its webhook".to_owned())
+        (Status::Problem, "restore the tool's controller, which serves its webhook".into())
     } else if has(StopErrorKind::Permanent) || has(StopErrorKind::UpdateRefused) {
         (
             Status::Problem,
-            format!(
-                "{REINSTALL}; if another webhook denies it, exempt firebreak's ServiceAccount there"
-            ),
+            advice![
+                reinstall(),
+                "; if another webhook denies it, exempt firebreak's ServiceAccount there"
+            ],
         )
     } else {
-        (Status::NotVerified, "run this command again".to_owned())
+        (Status::NotVerified, "run this command again".into())
     };
     let finding = Check::Stops.finding(status, "a dry run of ending chaos failed");
     finding.details(details).fix(fix)

@@ -9,6 +9,7 @@ use crate::admit::audit::{AuditContext, select_chaos};
 use crate::admit::view::View;
 use crate::admit::{Context, account, admit};
 use crate::api::history::intervention::Area;
+use crate::base::advice::{Advice, advice, command};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -19,7 +20,13 @@ use crate::guard::policy::{Enforcement, Policy, PolicySet};
 use crate::model::inventory::{Group, Inventory};
 use crate::server::controller::run::author::unauthorized_experiments;
 
-const WATCH_FIRST: &str = "to only watch at first, run `firebreak init policy --audit | kubectl apply --filename -` before the upgrade";
+fn watch_first() -> Advice {
+    advice![
+        "to only watch at first, run ",
+        command!("firebreak init policy --audit | kubectl apply --filename -"),
+        " before the upgrade"
+    ]
+}
 
 pub(super) fn check(observed: &Observation) -> Vec<Finding> {
     let errors: Vec<String> = observed.list_errors().map(str::to_owned).collect();
@@ -100,13 +107,18 @@ fn denied_chaos(
     let account = account(&observed.namespace);
     let audit = AuditContext { inventory, policies, account: &account, now: observed.now };
     for object in &objects {
-        let reasons = denials(&audit.judge(object, &User::default()).verdict);
+        let reasons = denials(&audit.judge(object, &User::default()));
         if reasons.is_empty() {
             continue;
         }
 
         let message = format!("{} would be denied", object.reference());
-        let fix = format!("change it as `firebreak audit --context` says; or {WATCH_FIRST}");
+        let fix = advice![
+            "change it as ",
+            command!("firebreak audit --context"),
+            " says; or ",
+            watch_first()
+        ];
         findings.push(Check::Upgrade.finding(Status::Problem, message).details(reasons).fix(fix));
     }
 
@@ -131,7 +143,7 @@ fn denied_evictions(
             continue;
         };
 
-        let verdict = admit(Context::preview(inventory, policies), &request, observed.now).verdict;
+        let verdict = admit(Context::preview(inventory, policies), &request, observed.now);
         denied.extend(denials(&verdict).into_iter().next());
     }
     if denied.is_empty() {
@@ -142,8 +154,11 @@ fn denied_evictions(
         "the eviction or deletion of {} would be denied now, also by an autoscaler",
         counted(denied.len(), "member")
     );
-    let fix =
-        "drain nodes in the order of `firebreak risks --drain-order`, which names each switchover";
+    let fix = advice![
+        "drain nodes in the order of ",
+        command!("firebreak risks --drain-order"),
+        ", which names each switchover"
+    ];
     Some(Check::Upgrade.finding(Status::Warning, message).details(denied).fix(fix))
 }
 
@@ -161,7 +176,13 @@ fn guarded_databases(inventory: &Inventory, policies: &PolicySet) -> Vec<Finding
         };
         databases(inventory).filter(is_covered).map(ToString::to_string).collect()
     };
-    let leave_out = "to leave out throwaway namespaces, run `firebreak init policy --except-label environment=preview | kubectl apply --filename -` with their label";
+    let leave_out = advice![
+        "to leave out throwaway namespaces, run ",
+        command!(
+            "firebreak init policy --except-label environment=preview | kubectl apply --filename -"
+        ),
+        " with their label"
+    ];
 
     let mut findings = Vec::new();
     let guarded = covered_by(|policy| policy.enforcement_in(Area::Data) == Some(Enforcement::Deny));

@@ -4,16 +4,23 @@ use jiff::SignedDuration;
 
 use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status};
+use crate::base::advice::{Advice, advice, command};
 use crate::cli::inputs::webhook_state::CallFailure;
 use crate::model::inventory::Inventory;
 use crate::server::manifests::NAME;
 use crate::server::manifests::entries::ENTRIES;
 use crate::server::manifests::webhooks::DOMAIN;
-use crate::server::process::webhook_configurations::RESTORE_COMMAND;
+use crate::server::process::webhook_configurations::restore_command;
 
 /// A CA that expires sooner than this gets a warning.
 const MIN_CA_VALIDITY: SignedDuration = SignedDuration::from_hours(30 * 24);
-pub(super) const REINSTALL: &str = "apply your installation again the way you made it: `helm upgrade RELEASE CHART --reuse-values` in its namespace, your own manifests, or a GitOps sync; after `helm uninstall`, install it again (docs/install.md)";
+pub(super) fn reinstall() -> Advice {
+    advice![
+        "apply your installation again the way you made it: ",
+        command!("helm upgrade RELEASE CHART --reuse-values"),
+        " in its namespace, your own manifests, or a GitOps sync; after `helm uninstall`, install it again (docs/install.md)"
+    ]
+}
 pub(super) const GET_CONFIGURATIONS: &str = "get validatingwebhookconfigurations";
 
 pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Finding> {
@@ -27,16 +34,17 @@ pub(super) fn check(observed: &Observation, inventory: &Inventory) -> Vec<Findin
     if observed.webhooks.as_ref().is_ok_and(Vec::is_empty) {
         let message =
             "the ValidatingWebhookConfiguration firebreak does not exist, so nothing is judged";
-        return vec![Check::Webhook.finding(Status::Problem, message).fix(REINSTALL)];
+        return vec![Check::Webhook.finding(Status::Problem, message).fix(reinstall())];
     }
     if is_lifted(observed) {
         let lifted = Check::Webhook.finding(
             Status::Problem,
             "an administrator has lifted the webhooks, so nothing is judged",
         );
-        let lifted = lifted.fix(format!(
-            "once firebreak's pods are ready, an administrator runs `{RESTORE_COMMAND}`"
-        ));
+        let lifted = lifted.fix(advice![
+            "once firebreak's pods are ready, an administrator runs ",
+            restore_command()
+        ]);
         return [lifted].into_iter().chain(replicas(observed, inventory)).collect();
     }
     let mut findings = vec![reachability(observed)];
@@ -77,13 +85,13 @@ fn reachability(observed: &Observation) -> Finding {
                 Status::Problem,
                 "the server is of an earlier release, which applies no built-in policy and has other defaults",
             )
-            .fix("see what would change with `firebreak doctor --upgrade`, and then upgrade it as in docs/upgrading.md"),
+            .fix(advice!["see what would change with ", command!("firebreak doctor --upgrade"), ", and then upgrade it as in docs/upgrading.md"]),
         DryRun::Admitted => Check::Webhook
             .finding(
                 Status::Problem,
                 "a dry run that the webhook must deny was admitted, so chaos may be admitted too",
             )
-            .fix(format!("{}; if they are ready, {REINSTALL}", check_pods(observed))),
+            .fix(advice![check_pods(observed), "; if they are ready, ", reinstall()]),
         DryRun::CallFailed(cause, error) => Check::Webhook
             .finding(
                 Status::Problem,
@@ -99,27 +107,25 @@ fn reachability(observed: &Observation) -> Finding {
     }
 }
 
-fn check_pods(observed: &Observation) -> String {
-    format!("check the pods with `kubectl --namespace {} get pods`", observed.namespace)
+fn check_pods(observed: &Observation) -> Advice {
+    advice!["check the pods with ", command!("kubectl get pods --namespace {}", observed.namespace)]
 }
 
-fn fix_failed_call(observed: &Observation, cause: CallFailure) -> String {
+fn fix_failed_call(observed: &Observation, cause: CallFailure) -> Advice {
     match cause {
         CallFailure::Certificate => fix_certificate(observed),
-        CallFailure::MissingService => REINSTALL.to_owned(),
-        CallFailure::Connection => format!(
-            "{}; if they are ready, let the API server reach their port 9443 (docs/install.md#managed-clusters)",
-            check_pods(observed)
+        CallFailure::MissingService => reinstall(),
+        CallFailure::Connection => check_pods(observed).and(
+            "if they are ready, let the API server reach their port 9443 (docs/install.md#managed-clusters)",
         ),
     }
 }
 
-fn fix_certificate(observed: &Observation) -> String {
-    format!(
-        "renew the certificate and set caBundle to its CA; if firebreak issues its own, see why it cannot in \
-         `kubectl --namespace {} logs deployment/firebreak`",
-        observed.namespace
-    )
+fn fix_certificate(observed: &Observation) -> Advice {
+    advice![
+        "renew the certificate and set caBundle to its CA; if firebreak issues its own, see why it cannot in ",
+        command!("kubectl logs deployment/firebreak --namespace {}", observed.namespace)
+    ]
 }
 
 fn replicas(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
@@ -132,10 +138,17 @@ fn replicas(observed: &Observation, inventory: &Inventory) -> Option<Finding> {
             DryRun::Admitted | DryRun::CallFailed(CallFailure::Connection, _)
         );
         return (is_silent && inventory.unavailable().is_none()).then(|| {
-        Check::Webhook.finding(Status::Warning, "firebreak has no pod, so no policy is enforced").fix(format!(
-            "an administrator runs `kubectl --namespace {} scale deployment firebreak --replicas 2`; if no pod appears, describe that Deployment",
-            observed.namespace))
-    });
+            Check::Webhook
+                .finding(Status::Warning, "firebreak has no pod, so no policy is enforced")
+                .fix(advice![
+                    "an administrator runs ",
+                    command!(
+                        "kubectl scale deployment firebreak --namespace {} --replicas 2",
+                        observed.namespace
+                    ),
+                    "; if no pod appears, describe that Deployment"
+                ])
+        });
     };
     let ready = group.members.iter().filter(|it| inventory.pod(**it).is_ready()).count();
     let message = format!("{ready} of {} replicas are ready", group.size);
@@ -167,7 +180,7 @@ fn configuration(webhooks: &[Webhook]) -> Option<Finding> {
         Check::Webhook
             .finding(status, "the webhook configuration guards less than the shipped one")
             .details(differences)
-            .fix(format!("{REINSTALL}; the chart needs webhooks.failurePolicy=Fail"))
+            .fix(advice![reinstall(), "; the chart needs webhooks.failurePolicy=Fail"])
     })
 }
 

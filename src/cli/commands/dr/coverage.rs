@@ -146,7 +146,7 @@ impl CoverageArgs {
 fn admission(experiment: &Object, cluster: &ClusterPolicies, now: Timestamp) -> Admission {
     let request = Request::create(experiment.clone(), User::default());
     let context = Context::preview(&cluster.inventory, &cluster.policies);
-    let verdict = admit(context, &request, now).verdict;
+    let verdict = admit(context, &request, now);
     let denials = verdict.enforced(Enforcement::Deny);
     let reasons: BTreeSet<&str> = denials.map(Violation::reason_name).collect();
     if !reasons.is_empty() {

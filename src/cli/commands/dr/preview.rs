@@ -33,7 +33,8 @@ pub(crate) fn denial_reasons(
         denials.filter(|it| it.enforcement == Enforcement::Deny && it.exempted_by.is_none());
     let reasons: BTreeSet<String> = denials
         .map(|it| {
-            let parts = [it.message.as_str(), it.remedy.as_str()];
+            let remedy = it.remedy.gist().plain();
+            let parts = [it.message.as_str(), &remedy];
             let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
             format!("{}: {}", it.reason_name(), parts.join(", "))
         })

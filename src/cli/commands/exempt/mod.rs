@@ -16,6 +16,7 @@ use jiff::Timestamp;
 
 use crate::admit::{Context, admit};
 use crate::api::policy::GROUP;
+use crate::base::advice::{Advice, AdvisedError, advice};
 use crate::base::calendar::parse_own_duration;
 use crate::base::identity::{APPROVER, AUTHOR};
 use crate::base::object::{Object, ObjectRef};
@@ -226,11 +227,14 @@ impl ExemptArgs {
                     }
                     remaining
                 }
-                Err(problems) => problems,
+                Err(problems) => problems.iter().map(Advice::from).collect(),
             };
             refused += 1;
             let prefix = subject.source.prefix();
             let object = &subject.request.target;
+            let destination = self.inputs.meant.destination();
+            let remaining: Vec<String> =
+                remaining.iter().map(|problem| problem.text(&destination)).collect();
             let remaining = remaining.join("\n  ");
             print_diagnostic(&format!("{prefix}no Exemption can admit {object}:\n  {remaining}"));
         }
@@ -276,7 +280,7 @@ pub(super) fn for_experiment(
     let terms = Terms { validity: Duration::from_hours(24), reason, approved_by: NOT_APPROVED };
     let text = terms.exemption(&lifted, &denial, &mut UniqueNames::default(), now)?;
     match verify(&text, &denial, context, request, now)?.first() {
-        Some(remaining) => bail!("no Exemption can admit it: {remaining}"),
+        Some(remaining) => bail!(AdvisedError(advice!["no Exemption can admit it: ", remaining])),
         None => Ok(text),
     }
 }
@@ -292,13 +296,12 @@ fn describe(violation: &Violation) -> String {
 fn judge(context: Context<'_>, request: &Request, now: Timestamp) -> Result<Denial, Vec<String>> {
     let inventory = context.inventory;
     let written = request.object.as_ref();
-    let ruling = admit(context, request, now);
-    if let Some(cause) = ruling.no_run() {
+    let verdict = admit(context, request, now);
+    if let Some(cause) = verdict.no_run() {
         let object = &request.target;
         print_diagnostic(&format!("warning: the runs of {object} may be denied for more: {cause}"));
     }
-    let lacks_pods = ruling.lacks_pods();
-    let verdict = ruling.verdict;
+    let lacks_pods = verdict.lacks_pods();
     let violations: Vec<Violation> = verdict.enforced(Enforcement::Deny).cloned().collect();
     let targets = violations
         .iter()
@@ -355,13 +358,11 @@ fn verify(
     context: Context<'_>,
     request: &Request,
     now: Timestamp,
-) -> anyhow::Result<Vec<String>> {
-    let with_remedy = |it: &Violation| match it.remedy.as_str() {
-        "" => describe(it),
-        remedy => format!("{}\n    {remedy}", describe(it)),
-    };
+) -> anyhow::Result<Vec<Advice>> {
+    let with_remedy =
+        |violation: &Violation| Advice::from(describe(violation)).and(&violation.remedy);
     let unconditional = denial.violations.iter().filter(|it| it.reason.needs_no_policy());
-    let unconditional: Vec<String> = unconditional.map(with_remedy).collect();
+    let unconditional: Vec<Advice> = unconditional.map(with_remedy).collect();
     if !unconditional.is_empty() {
         return Ok(unconditional);
     }
@@ -378,7 +379,10 @@ fn verify(
         return Err(anyhow!("the Exemption would be invalid: {error}"));
     }
     let remaining = judge(Context { policies: &policies, ..context }, request, now);
-    Ok(remaining.map_or_else(|it| it, |it| it.violations.iter().map(with_remedy).collect()))
+    Ok(match remaining {
+        Ok(denial) => denial.violations.iter().map(with_remedy).collect(),
+        Err(problems) => problems.iter().map(Advice::from).collect(),
+    })
 }
 
 impl HasInputs for ExemptArgs {

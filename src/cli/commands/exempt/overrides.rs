@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::time::Duration;
 
-use anyhow::{Context as _, anyhow, bail, ensure};
+use anyhow::{Context as _, bail, ensure};
 use clap::Args;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -12,10 +12,10 @@ use tokio::time::sleep;
 use super::ExemptArgs;
 use crate::api::policy::exemption::OverrideSpec;
 use crate::api::policy::{EXEMPTION, GROUP, VERSION};
+use crate::base::advice::{Advice, AdvisedError, advice, command};
 use crate::base::object::Object;
 use crate::cli::commands::status::chaos::read_cluster;
 use crate::cli::commands::stop::all::find_database;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::lookup::{NamespacedName, require_namespace};
 use crate::cli::inputs::session::read_agreement;
 use crate::cli::inputs::webhook_state::DryRun;
@@ -26,7 +26,7 @@ use crate::guard::policy::PolicySet;
 use crate::guard::policy::overrides::{ANY, MAX_VALIDITY, PERMIT};
 use crate::model::assessment::Assessment;
 use crate::model::inventory::Inventory;
-use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted};
+use crate::server::process::webhook_configurations::{are_lifted, restore_command};
 
 /// An override starts this much earlier, in case the server's clock is behind.
 const CLOCK_SKEW: Duration = Duration::from_mins(5);
@@ -112,8 +112,10 @@ impl ExemptArgs {
         self.reject_placeholder()?;
         let live = &self.inputs.meant.live;
         live.try_with_client(async |client| {
-ensure!(!Box::pin(are_lifted(&client)).await,
- "the webhooks are lifted, so firebreak denies nothing and could not record an override; an administrator puts them back with `{RESTORE_COMMAND}`");
+if Box::pin(are_lifted(&client)).await {
+                let cause = "the webhooks are lifted, so firebreak denies nothing and could not record an override";
+                bail!(AdvisedError(advice![cause, "; an administrator puts them back with ", restore_command()]));
+            }
             let cluster = Box::pin(read_cluster(&client)).await.ok();
             let inventory = cluster.as_ref().map(|(inventory, _)| inventory);
             let object = Box::pin(self.override_object(&client, inventory)).await?;
@@ -136,11 +138,10 @@ None => exemption.as_override(),
 let own = own.context("the stored Exemption is no override")?;
             sleep(CACHE_DELAY).await;
             writeln!(out, "{}", sanitize_text(&own.to_string()))?;
-            writeln!(
-                out,
-                "to end it sooner: {}",
-                ClusterFlags::of(live).add_to(&own.end_command())
-            )?;
+            let end = Advice::run("to end it sooner", own.end_command());
+            for step in own.how_to_approve().into_iter().chain([end]) {
+                writeln!(out, "{}", step.sentence(&live.destination()))?;
+            }
             Ok(Outcome::from_counts(usize::from(own.pending.is_some()), 0))
         })
     }
@@ -197,15 +198,19 @@ async fn store(client: &DynamicClient, object: &Object) -> anyhow::Result<Object
 
 fn explain(error: &ApiError) -> anyhow::Error {
     let advice = match DryRun::classify(Some(error.to_string())) {
-        DryRun::CallFailed(..) => {
-            "; firebreak does not respond, and then denies no eviction, so retry your request. If a webhook still blocks it, an administrator can run `firebreak exempt --webhooks lift`"
-        }
+        DryRun::CallFailed(..) => advice![
+            "firebreak does not respond, and then denies no eviction, so retry your request. \
+             If a webhook still blocks it, an administrator can run ",
+            command!("firebreak exempt --webhooks lift")
+        ],
         DryRun::NotSent(_) if error.has_code(403) => {
-            "; a user with the ClusterRole firebreak-on-call can, and so can an administrator"
+            "a user with the ClusterRole firebreak-on-call can, and so can an administrator".into()
         }
         DryRun::NotSent(_) | DryRun::Denied | DryRun::DeniedByEarlierRelease | DryRun::Admitted => {
-            ""
+            Advice::default()
         }
     };
-    anyhow!("failed to create the override: {error}{advice}")
+
+    let failure = Advice::from(format!("failed to create the override: {error}"));
+    AdvisedError(failure.and(advice)).into()
 }

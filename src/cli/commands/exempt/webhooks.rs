@@ -8,13 +8,13 @@ use kube::Client;
 use kube::api::Patch;
 use serde_json::{Value, json};
 
-use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::base::advice::{Advice, AdvisedError, advice, command};
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::lookup::with_timeout;
 use crate::cli::terminal::Outcome;
 use crate::cluster::k8s::dynamic::patch_params;
 use crate::server::process::webhook_configurations::{
-    CONFIGURATIONS, LIFTED, RESTORE_COMMAND, api, is_lifted, webhooks,
+    CONFIGURATIONS, LIFTED, api, is_lifted, restore_command, webhooks,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
@@ -29,18 +29,20 @@ impl Action {
         live: &LiveClusterArgs,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        let flags = ClusterFlags::of(live);
+        let destination = live.destination();
         let (done, next) = match self {
             Self::Lift => (
                 "lifted",
-                format!(
-                    "nothing is judged, and no backups are added, until you run `{RESTORE_COMMAND}{flags}`"
-                ),
+                advice![
+                    "nothing is judged, and no backups are added, until you run ",
+                    restore_command()
+                ],
             ),
             Self::Restore => {
-                ("restored", format!("to check that they work, run `firebreak doctor{flags}`"))
+                ("restored", advice!["to check that they work, run ", command!("firebreak doctor")])
             }
         };
+        let next = next.text(&destination);
         live.try_with_client(async |client| {
             let mut has_any = false;
             for (kind, name) in CONFIGURATIONS {
@@ -77,8 +79,13 @@ impl Action {
         let patched = with_timeout(api.patch(name, &patch_params(), &patch)).await?;
         ensure!(
             webhooks(&patched).all(is_done),
-            "this API server ignores match conditions; delete the configurations instead: kubectl delete \
-             validatingwebhookconfigurations,mutatingwebhookconfigurations --selector app.kubernetes.io/name=firebreak"
+            AdvisedError(Advice::run(
+                "this API server ignores match conditions; delete the configurations instead",
+                command!(
+                    "kubectl delete validatingwebhookconfigurations,mutatingwebhookconfigurations \
+                     --selector app.kubernetes.io/name=firebreak"
+                )
+            ))
         );
         Ok(true)
     }

@@ -9,6 +9,7 @@ use super::backup_lookup::DraftLookup;
 use super::database::{DatabaseArgs, parse, write_with_steps};
 use crate::admit::DEFAULT_NAMESPACE;
 use crate::backup::{self, Defaults, Prerequisites, VERIFY_STORAGE, needs_verified_storage};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::object::Object;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{UniqueNames, scalar, to_yaml};
@@ -72,7 +73,6 @@ impl BackupDefaultsArgs {
             lookup.add_store(store);
         }
         let mut steps = Vec::new();
-        steps.extend(self.replacement_step(&object));
         if let Some(needs) = Prerequisites::of(kind, compiled, &lookup) {
             steps.extend(needs.missing_in(namespace));
             steps.extend(self.secret_steps(group, needs.secret_keys(), &inventory));
@@ -80,18 +80,22 @@ impl BackupDefaultsArgs {
             steps
                 .extend(self.port_step(&inventory).filter(|_| needs_verified_storage(&group.kind)));
         }
-        write_with_steps(out, &text, steps)?;
+
+        let steps =
+            self.replacement_step(&object).into_iter().chain(steps.iter().map(Advice::from));
+        write_with_steps(out, &text, steps, &self.database.scope.cluster.destination())?;
         Ok(Outcome::Fine)
     }
 
     /// Returns a step if BackupDefaults with the name of the draft exist.
-    fn replacement_step(&self, draft: &Object) -> Option<String> {
+    fn replacement_step(&self, draft: &Object) -> Option<Advice> {
         let name = &draft.reference().name;
         let existing = self.database.list(&firebreak_ref("BackupDefaults", "", "")).ok()?;
         existing.iter().any(|object| object.reference().name == *name).then(|| {
-            format!(
-                "applying this replaces the existing BackupDefaults {name}; to see what they already add, run `firebreak plan --backup --context`"
-            )
+            advice![
+                format!("applying this replaces the existing BackupDefaults {name}; to see what they already add, run "),
+                command!("firebreak plan --backup --context")
+            ]
         })
     }
 

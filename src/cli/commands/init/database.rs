@@ -10,6 +10,7 @@ use k8s_openapi::api::core::v1::Secret;
 use kube::Api;
 
 use super::{ScopeArgs, comment_list};
+use crate::base::advice::{Advice, Destination};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::yaml;
 use crate::cli::inputs::cluster::read_world;
@@ -138,8 +139,11 @@ pub(super) fn parse(text: &str) -> anyhow::Result<Object> {
 pub(super) fn write_with_steps(
     out: &mut dyn Write,
     text: &str,
-    steps: Vec<String>,
+    steps: impl IntoIterator<Item = impl Into<Advice>>,
+    destination: &Destination,
 ) -> anyhow::Result<()> {
+    let steps: Vec<String> =
+        steps.into_iter().map(|step| step.into().sentence(destination)).collect();
     for step in &steps {
         print_diagnostic(&format!("note: {step}"));
     }

@@ -12,6 +12,7 @@ use super::dump_download::Download;
 use super::dump_drill;
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{UniqueNames, scalar};
@@ -68,11 +69,13 @@ impl DrillArgs {
             anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
         })?;
         let spec = with_real_names(&compiled.spec, namespace, &inventory);
-        let mut steps = missing_roles(&spec, namespace, rbac).unwrap_or_else(|| {
-            vec![format!(
+        let roles = missing_roles(&spec, namespace, rbac).unwrap_or_else(|| {
+            vec![Advice::from(format!(
                 "check that namespace {namespace} has the label firebreak.dev/runs=enabled: found no RBAC objects of firebreak"
-            )]
+            ))]
         });
+
+        let mut steps = Vec::new();
         let restore = spec.restore();
         match restore.and_then(|restore| login(restore, &spec, namespace)) {
             Some(login) => {
@@ -96,7 +99,9 @@ impl DrillArgs {
             steps.push(dump_drill::DATABASE_STEP.to_owned());
         }
         steps.extend(existing);
-        write_with_steps(out, &text, steps)?;
+
+        let steps = roles.into_iter().chain(steps.iter().map(Advice::from));
+        write_with_steps(out, &text, steps, &self.database.scope.cluster.destination())?;
         Ok(Outcome::Fine)
     }
 

@@ -109,6 +109,7 @@ impl ExperimentArgs {
                 policies: &policies,
                 application: self.application.as_deref(),
                 now,
+                destination: &self.judge.scope.cluster.destination(),
             }
             .print(id, out);
         }
@@ -250,11 +251,11 @@ fn verify(
         return Err(obstacle.message);
     }
     let request = Request::create(object, User::default());
-    let ruling = admit(Context::preview(inventory, policies), &request, now);
-    if let Some(cause) = ruling.no_run() {
+    let verdict = admit(Context::preview(inventory, policies), &request, now);
+    if let Some(cause) = verdict.no_run() {
         return Err(cause.to_owned());
     }
-    let violations = ruling.verdict.violations.iter();
+    let violations = verdict.violations.iter();
     let reasons: BTreeSet<&str> = violations.map(Violation::reason_name).collect();
     if reasons.is_empty() {
         return Ok(());

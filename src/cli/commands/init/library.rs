@@ -12,11 +12,13 @@ use super::related::{NEEDS, Related};
 use super::retarget::{DATABASES, Retarget};
 use crate::admit::obstacles::obstacles;
 use crate::admit::{Context, admit};
-use crate::base::object::{Object, escape_to_one_line};
+use crate::base::advice::{Advice, AdvisedError, Command, Destination, Shell, advice, command};
+use crate::base::object::{Object, ObjectRef, escape_to_one_line};
 use crate::base::request::{Request, User};
 use crate::base::yaml;
 use crate::cli::commands::exempt::for_experiment;
 use crate::cli::terminal::Outcome;
+use crate::cli::terminal::error_text;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::{comment, document};
 use crate::guard::policy::{Enforcement, PolicySet, Reason, Violation};
@@ -42,6 +44,7 @@ pub(super) struct Library<'a> {
     pub(super) policies: &'a PolicySet,
     pub(super) application: Option<&'a str>,
     pub(super) now: Timestamp,
+    pub(super) destination: &'a Destination,
 }
 
 /// An experiment for the database, with what it needs.
@@ -50,7 +53,7 @@ struct Draft {
     /// The ServiceAccount of its Job, with its Role and RoleBinding.
     account: Vec<Object>,
     exemption: Option<String>,
-    warnings: Vec<String>,
+    warnings: Vec<Advice>,
 }
 
 fn objects() -> Vec<Value> {
@@ -125,8 +128,9 @@ impl Library<'_> {
             .find(|file| id_of(file).eq_ignore_ascii_case(id) || file["metadata"]["name"] == id)
             .with_context(|| format!("the library has no experiment {id:?} for {group}; --library without an ID lists them, except those that only demonstrate a denial"))?;
         match self.drafts(file, &all, &retarget) {
-            Ok(drafts) => write(&drafts, out).map(|()| Outcome::Fine),
+            Ok(drafts) => write(&drafts, self.destination, out).map(|()| Outcome::Fine),
             Err(cause) => {
+                let cause = error_text(&cause, self.destination);
                 print_diagnostic(&format!("{id} cannot run on {group}: {cause}"));
                 Ok(Outcome::Denied)
             }
@@ -222,11 +226,11 @@ impl Library<'_> {
         }
         let context = Context::preview(&inventory, self.policies);
         let request = Request::create(experiment.clone(), User::default());
-        let ruling = admit(context, &request, self.now);
-        if let Some(cause) = ruling.no_run() {
+        let verdict = admit(context, &request, self.now);
+        if let Some(cause) = verdict.no_run() {
             bail!("{cause}");
         }
-        let denials: Vec<_> = ruling.verdict.enforced(Enforcement::Deny).collect();
+        let denials: Vec<_> = verdict.enforced(Enforcement::Deny).collect();
         if let Some(denial) = denials.iter().find(|denial| !accepts(file, denial)) {
             let Violation { policy, message, remedy, .. } = denial;
             let advice = denials
@@ -235,16 +239,17 @@ impl Library<'_> {
                 .map_or(remedy, |other| &other.remedy);
             let denier =
                 if policy.is_empty() { "firebreak".to_owned() } else { format!("policy {policy}") };
-            bail!("{denier} denies it, {}: {message}\n  {advice}", denial.reason_name());
+            let denial = format!("{denier} denies it, {}: {message}", denial.reason_name());
+            bail!(AdvisedError(Advice::from(denial).next(advice!["  ", advice])));
         }
         let reason = format!("test of the hypothesis: {}", text(&file["spec"]["hypothesis"]));
         let exemption = denials
             .first()
             .map(|_| for_experiment(context, &request, &reason, self.now))
             .transpose()?;
-        let mut warnings = ruling.verdict.warnings;
-        warnings.extend(opening_comment(file));
-        warnings.extend(file["metadata"]["annotations"][NOTE].as_str().map(str::to_owned));
+        let mut warnings = verdict.warnings;
+        warnings.extend(opening_comment(file).map(Advice::from));
+        warnings.extend(file["metadata"]["annotations"][NOTE].as_str().map(Advice::from));
         Ok(Draft { experiment, account, exemption, warnings })
     }
 
@@ -263,16 +268,17 @@ impl Library<'_> {
 }
 
 impl Draft {
-    fn steps(&self) -> Vec<String> {
+    fn steps(&self) -> Vec<Advice> {
         let namespace = &self.experiment.reference().namespace;
         let probes =
             || self.experiment.value()["spec"]["safety"]["probes"].as_array().into_iter().flatten();
         let mut steps = self.warnings.clone();
         if self.experiment.value()["spec"]["template"]["apiVersion"] == "chaos-mesh.org/v1alpha1" {
-            steps.push(
-                "check that `firebreak doctor` finds Chaos Mesh, which injects this fault"
-                    .to_owned(),
-            );
+            steps.push(advice![
+                "check that ",
+                command!("firebreak doctor"),
+                " finds Chaos Mesh, which injects this fault"
+            ]);
         }
         let template = &self.experiment.value()["spec"]["template"]["spec"];
         let pod = &template["template"]["spec"];
@@ -283,50 +289,60 @@ impl Draft {
             account = account.or(Some("default"));
         }
         if let Some(account) = account {
-            steps.push(crate::run::enabling::account_advice(namespace, account));
+            steps.push(crate::run::enabling::account_advice(namespace, account).into());
         }
         if probes().any(|probe| probe["exec"].is_object()) {
-            steps.push("set the chart value runs.probeExec=true, because a probe runs a command in the target".to_owned());
+            steps.push("set the chart value runs.probeExec=true, because a probe runs a command in the target".into());
         }
         if probes().any(|probe| probe["sql"]["credentialsSecret"] == PROBE_SECRET) {
             steps.extend([
-                "create the probe's user once, with a PASSWORD of your own: CREATE DATABASE firebreak; CREATE USER firebreak IDENTIFIED BY 'PASSWORD'; GRANT ALL ON firebreak.* TO firebreak; GRANT REPLICATION CLIENT ON *.* TO firebreak;".to_owned(),
-                format!("store its login: kubectl create secret generic {PROBE_SECRET} --namespace {namespace} --from-literal=username=firebreak --from-literal=password=PASSWORD"),
+                "create the probe's user once, with a PASSWORD of your own: CREATE DATABASE firebreak; CREATE USER firebreak IDENTIFIED BY 'PASSWORD'; GRANT ALL ON firebreak.* TO firebreak; GRANT REPLICATION CLIENT ON *.* TO firebreak;".into(),
+                Advice::run(
+                    "store its login",
+                    command!("kubectl create secret generic {}", PROBE_SECRET)
+                        .namespace(namespace)
+                        .args(["--from-literal=username=firebreak", "--from-literal=password=PASSWORD"]),
+                ),
             ]);
         }
         if let Some(other) = self.experiment.value()["spec"]["workload"]["namespace"]
             .as_str()
             .filter(|other| other != namespace)
         {
-            steps.push(format!(
-                "check that the namespaces {namespace} and {other} both have the label firebreak.dev/runs=enabled"
-            ));
+            steps.push(advice![
+                format!("check that the namespaces {namespace} and {other}"),
+                " both have the label firebreak.dev/runs=enabled"
+            ]);
         }
         if self.exemption.is_some() {
-            steps.push("review the Exemption, which lasts for a day, and have it applied by a user who may create Exemptions; `firebreak check` counts it from then on".to_owned());
+            steps.push("review the Exemption, which lasts for a day, and have it applied by a user who may create Exemptions; `firebreak check` counts it from then on".into());
         }
         steps
     }
 }
 
-fn write(drafts: &[Draft], out: &mut dyn Write) -> anyhow::Result<()> {
+fn write(drafts: &[Draft], destination: &Destination, out: &mut dyn Write) -> anyhow::Result<()> {
     let first = drafts.first().context("the file has no steps")?;
-    let commands: Vec<String> = drafts
-        .iter()
-        .map(|draft| draft.experiment.reference())
-        .map(|experiment| {
-            format!("firebreak run {}/{} --wait", experiment.namespace, experiment.name)
-        })
-        .collect();
-    let mut start = comment(&format!("To start it: {}", commands.join(" && ")));
-    if first.experiment.value()["spec"]["approval"] == "Required" {
-        start += &comment("Each run then waits for `firebreak approve NAMESPACE/RUN`.");
+    let mut start_all = Command::default();
+    for (position, draft) in drafts.iter().enumerate() {
+        if position > 0 {
+            start_all = start_all.shell(Shell::And);
+        }
+        let ObjectRef { namespace, name, .. } = draft.experiment.reference();
+        start_all = start_all.append(command!("firebreak run {}/{} --wait", namespace, name));
     }
+
+    let mut start = comment(&Advice::run("To start it", start_all).sentence(destination));
+    if first.experiment.value()["spec"]["approval"] == "Required" {
+        let approve = command!("firebreak approve NAMESPACE/RUN");
+        start += &comment(&advice!["Each run then waits for ", approve, "."].sentence(destination));
+    }
+
     let objects = first.account.iter().chain(drafts.iter().map(|draft| &draft.experiment));
     let documents: Vec<String> = drafts
         .iter()
         .filter_map(|draft| draft.exemption.clone())
         .chain(objects.map(|object| document(object.value())))
         .collect();
-    write_with_steps(out, &(start + &documents.join("---\n")), first.steps())
+    write_with_steps(out, &(start + &documents.join("---\n")), first.steps(), destination)
 }

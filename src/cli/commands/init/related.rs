@@ -3,6 +3,7 @@
 use anyhow::Context as _;
 use serde_json::{Value, json};
 
+use crate::base::advice::{Advice, AdvisedError, command};
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{Group, Inventory};
 
@@ -116,10 +117,21 @@ impl<'a> Related<'a> {
                 database.schedules().find_map(|schedule| schedule.cron_job.as_ref())
             })
             .context("no CronJob backs it up")?;
-        self.inventory.groups_in(namespace)
+        self.inventory
+            .groups_in(namespace)
             .map(|(_, group)| group)
-            .find(|group| group.kind == "Job" && group.name.starts_with(cron_job) && !group.members.is_empty())
-            .with_context(|| format!("no backup is running; start one: kubectl create job {cron_job}-drill --from=cronjob/{cron_job} --namespace {namespace}"))
+            .find(|group| {
+                group.kind == "Job" && group.name.starts_with(cron_job) && !group.members.is_empty()
+            })
+            .ok_or_else(|| {
+                let start =
+                    command!("kubectl create job {}-drill --from=cronjob/{}", cron_job, cron_job);
+                AdvisedError(Advice::run(
+                    "no backup is running; start one",
+                    start.namespace(namespace),
+                ))
+                .into()
+            })
     }
 
     /// Returns the names of the replica cluster, and of the Service that a failover redirects.

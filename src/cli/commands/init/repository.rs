@@ -9,7 +9,7 @@ use anyhow::{Context as _, ensure};
 
 use super::policy::draft;
 use crate::api::policy::edition::Edition;
-use crate::base::shell::shell_quote;
+use crate::base::advice::shell_quote;
 use crate::cli::inputs::files::{ensure_rewritable, read_file};
 use crate::cli::inputs::policy_search::files_with_policies;
 use crate::cli::inputs::project::Project;

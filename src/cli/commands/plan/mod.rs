@@ -12,6 +12,7 @@ use jiff::Timestamp;
 
 use crate::admit::{Context, admit, own_object};
 use crate::api::policy::GROUP;
+use crate::base::advice::Advice;
 use crate::base::request::{Request, User};
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions};
@@ -21,7 +22,7 @@ use crate::cli::inputs::{ClusterInputs, InputArgs};
 use crate::cli::report::{VERSION, footer};
 use crate::cli::terminal::sanitize::write_sanitized;
 use crate::cli::terminal::{Format, Outcome};
-use crate::guard::judge::{NO_MATCHING_PODS, Verdict};
+use crate::guard::judge::{NO_MATCHING_PODS, Pass, Verdict};
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
 use crate::run::sanctioned::{KIND, is_restore_drill};
@@ -106,12 +107,8 @@ impl PlanArgs {
                 // A verdict without an assessment is for a policy, which causes no chaos either.
                 let unmeasured = verdict.assessment.is_none() && verdict.warnings.is_empty();
                 if verdict.passed.is_some() || unmeasured {
-                    let reason = verdict.passed.unwrap_or("no chaos object");
-                    crate::cli::report::count_not_judged(
-                        &mut summary.not_judged,
-                        reason,
-                        &verdict.subject.kind,
-                    );
+                    let pass = verdict.passed.unwrap_or(Pass::NO_CHAOS);
+                    summary.passes.count(pass, &verdict.subject.kind);
                 } else {
                     let plan = plan(subject.source.clone(), &verdict, inventory, loaded.now);
                     summary.count(&plan);
@@ -145,9 +142,9 @@ impl PlanArgs {
             );
         }
         let loaded = clusters.swap_remove(0).loaded;
-        let flags = crate::cli::inputs::kubectl::ClusterFlags::of(&self.inputs.meant.live);
+        let destination = self.inputs.meant.live.destination();
         for offer in &mut offers {
-            offer.add_flags(&flags);
+            offer.address(&destination);
         }
         let failed = loaded.failures.len();
         offers::write_offers(out, offers, loaded, self.format)?;
@@ -164,7 +161,7 @@ fn assess_all(request: &Request, inventory: &Inventory, now: Timestamp) -> Vec<V
     };
     let selected = suite.select(inventory);
     if selected.is_empty() {
-        return vec![Verdict::passed(request, "it selects no database")];
+        return vec![Verdict::passed(request, Pass::no_database("it selects no database"))];
     }
     selected
         .iter()
@@ -177,21 +174,21 @@ fn assess_all(request: &Request, inventory: &Inventory, now: Timestamp) -> Vec<V
 
 /// Judges a request with no policies, which yields the assessment without violations.
 fn assess(request: &Request, inventory: &Inventory, now: Timestamp) -> Verdict {
-    let verdict = admit(Context::preview(inventory, &PolicySet::default()), request, now).verdict;
+    let verdict = admit(Context::preview(inventory, &PolicySet::default()), request, now);
     match own_object(request) {
         _ if verdict.assessment.is_some() || verdict.passed.is_some() => verdict,
         None => verdict,
         Some(object) if !object.is(GROUP, KIND) && !object.is(GROUP, suite::KIND) => {
-            Verdict::passed(request, "no chaos object")
+            Verdict::passed(request, Pass::NO_CHAOS)
         }
         Some(object) if is_restore_drill(object) => {
-            Verdict::passed(request, "a restore drill injects no fault")
+            Verdict::passed(request, Pass::harmless("a restore drill injects no fault"))
         }
         Some(_) if verdict.violations.is_empty() => {
-            Verdict::passed(request, "its target was not found")
+            Verdict::passed(request, Pass::not_checked("its target was not found"))
         }
         Some(_) => Verdict {
-            warnings: verdict.violations.iter().map(|error| error.message.clone()).collect(),
+            warnings: verdict.violations.iter().map(|error| Advice::from(&error.message)).collect(),
             ..verdict
         },
     }
@@ -201,9 +198,8 @@ fn plan(source: SourceLocation, verdict: &Verdict, inventory: &Inventory, now: T
     if let Some(assessment) = &verdict.assessment {
         return report::plan(source, assessment, inventory, now);
     }
-    let problem = verdict.warnings.first();
-    let problem = problem.map_or("unreadable", String::as_str);
-    report::unreadable(source, &verdict.subject, problem)
+    let problem = verdict.warnings.first().map(Advice::plain);
+    report::unreadable(source, &verdict.subject, problem.as_deref().unwrap_or("unreadable"))
 }
 
 fn write_text(out: &mut dyn Write, report: &PlanReport) -> anyhow::Result<()> {
@@ -212,12 +208,12 @@ fn write_text(out: &mut dyn Write, report: &PlanReport) -> anyhow::Result<()> {
     }
     footer::write_skipped(out, &report.skipped, &report.failures)?;
     let summary = &report.summary;
-    footer::write_not_judged(out, "not measured", &summary.not_judged)?;
+    summary.passes.write_as("not measured", out)?;
     let line = footer::counts_line(
         summary.read,
         &[(summary.measured, "measured")],
         &[
-            (footer::total(&summary.not_judged), "not measured"),
+            (summary.passes.total(), "not measured"),
             (summary.skipped, "skipped"),
             (summary.failed, "unreadable"),
         ],

@@ -14,12 +14,11 @@ use super::drafted_stores::WithStores;
 use crate::backup::{
     self, BackupSkipReason, ClusterLookup, Companions, InjectionContext, merge_patch,
 };
+use crate::base::advice::{Command, Destination, command};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 use crate::cli::inputs::LoadedInputs;
 use crate::cli::inputs::databases::DatabaseQuery;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest_lookup::database_kind;
 use crate::cli::report::backup_defaults::title;
@@ -65,6 +64,9 @@ pub(crate) struct DatabaseOffer {
     companions: Vec<Value>,
     /// Commands that apply the patch and create the objects.
     commands: Vec<String>,
+    /// The commands, until it is known which cluster they are for.
+    #[serde(skip)]
+    steps: Vec<Step>,
     /// Whether the patch would make the operator restart the database.
     restarts: bool,
     warnings: Vec<String>,
@@ -73,12 +75,27 @@ pub(crate) struct DatabaseOffer {
     left: String,
 }
 
+/// A command, and the manifest that it reads from its input.
+#[derive(Debug)]
+struct Step {
+    command: Command,
+    input: Option<String>,
+}
+
+impl Step {
+    fn text(&self, destination: &Destination) -> String {
+        let line = self.command.line(destination);
+        match &self.input {
+            Some(manifest) => format!("{line} <<'EOF'\n{manifest}\nEOF"),
+            None => line,
+        }
+    }
+}
+
 impl DatabaseOffer {
     /// Points its commands at the cluster that was read.
-    pub(super) fn add_flags(&mut self, flags: &ClusterFlags) {
-        for command in &mut self.commands {
-            *command = flags.add_to(command);
-        }
+    pub(super) fn address(&mut self, destination: &Destination) {
+        self.commands = self.steps.iter().map(|step| step.text(destination)).collect();
     }
 }
 
@@ -92,7 +109,7 @@ pub(super) fn offer(query: &DatabaseQuery<'_>, stores: &[Object]) -> Option<Data
     if result.patch.is_some() {
         // A database that names a missing store cannot archive its log, and fills its disk.
         let stores = cluster.missing.iter().map(|store| apply_command(store.value()));
-        result.commands.splice(0..0, stores);
+        result.steps.splice(0..0, stores);
     }
     if !result.has_changes() && cluster.has_unread_secret.get() {
         result.left +=
@@ -141,7 +158,8 @@ fn build_offer(
         object: ReportedObject::from(object.reference()),
         unprotected: backup::unprotected_reason(object, context.around),
         defaults: offer.injection.defaults.or(companions.defaults),
-        commands: commands(&kind.resource(), object, patch.as_ref(), &companions.objects),
+        commands: Vec::new(),
+        steps: commands(&kind.resource(), object, patch.as_ref(), &companions.objects),
         patch,
         companions: companions.objects,
         restarts: offer.restarts,
@@ -167,14 +185,16 @@ fn commands(
     object: &Object,
     patch: Option<&Value>,
     companions: &[Value],
-) -> Vec<String> {
-    let it = object.reference();
+) -> Vec<Step> {
+    let (name, namespace) = (&object.reference().name, &object.reference().namespace);
     let patch = patch.map(|patch| {
-        format!(
-            "kubectl patch {resource} {} --namespace {} --field-manager {FIELD_MANAGER} --type merge --patch {}",
-            shell_quote(&it.name),
-            shell_quote(&it.namespace),
-            shell_quote(&patch.to_string())
+        command!(
+            "kubectl patch {} {} --namespace {} --field-manager {} --type merge --patch {}",
+            resource,
+            name,
+            namespace,
+            FIELD_MANAGER,
+            patch
         )
     });
     let mut commands = Vec::from_iter(patch);
@@ -182,20 +202,25 @@ fn commands(
         && companions.iter().any(|schedule| backup::plugin_rollout(object, schedule))
     {
         // The Cluster is still ready for a moment after the patch.
-        commands.push("sleep 30".to_owned());
-        commands.push(format!(
-            "kubectl wait {resource} {} --namespace {} --for condition=Ready --timeout 1h",
-            shell_quote(&it.name),
-            shell_quote(&it.namespace)
+        commands.push(command!("sleep 30"));
+        commands.push(command!(
+            "kubectl wait {} {} --namespace {} --for condition=Ready --timeout 1h",
+            resource,
+            name,
+            namespace
         ));
     }
+
+    let steps = commands.into_iter().map(|command| Step { command, input: None });
     // A running firebreak may have created them by then.
-    commands.extend(companions.iter().map(apply_command));
-    commands
+    steps.chain(companions.iter().map(apply_command)).collect()
 }
 
-fn apply_command(object: &Value) -> String {
-    format!("kubectl apply --server-side --filename - <<'EOF'\n{}\nEOF", to_yaml(object))
+fn apply_command(object: &Value) -> Step {
+    Step {
+        command: command!("kubectl apply --server-side --filename -"),
+        input: Some(to_yaml(object)),
+    }
 }
 
 fn to_yaml(value: &Value) -> String {
@@ -299,13 +324,4 @@ impl DatabaseOffer {
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn shell_quote_yields_a_single_argument() {
-        assert_eq!(shell_quote("db-1"), "db-1");
-        assert_eq!(shell_quote(""), "''");
-        assert_eq!(shell_quote("it's $(x)"), r#""it's "'$(x)'"#);
-    }
-}
+mod tests {}

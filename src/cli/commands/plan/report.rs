@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use crate::base::object::ObjectRef;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
-use crate::cli::report::{NotJudged, ReportedObject};
+use crate::cli::report::{Passes, ReportedObject};
 use crate::guard::judge::Assessment;
 use crate::model::inventory::{Inventory, PodId};
 
@@ -36,8 +36,9 @@ pub(crate) struct PlanSummary {
     pub(crate) failed: usize,
     /// Documents in directories that are not Kubernetes objects.
     pub(crate) skipped: usize,
-    /// Objects that were not measured, by reason and kind.
-    pub(crate) not_judged: NotJudged,
+    /// Objects about which no policy was asked.
+    #[serde(flatten)]
+    pub(crate) passes: Passes,
 }
 
 /// Blast radius of one chaos object.

@@ -56,8 +56,7 @@ pub fn to_test(recording: &RecordedReview) -> anyhow::Result<String> {
         let view = &recorded.view;
         let request = &recorded.request;
         let verdict =
-            admit(Context::preview(world.inventory(), &view.policies), request, recorded.now)
-                .verdict;
+            admit(Context::preview(world.inventory(), &view.policies), request, recorded.now);
         ActualVerdict::from(&verdict) == verdict_summary
     };
     if reproduces(&listed, &world) {

@@ -40,7 +40,7 @@ fn link_risks(responses: &mut Responses<Report>, now: Timestamp) {
     let unread = (inventories.len() < responses.clusters.len())
         .then(|| Inventory::new_unavailable("a cluster was not read"));
     for (cluster, report) in &mut responses.results {
-        let Some((inventory, records)) = &report.inputs else {
+        let Some((inventory, records, destination)) = &report.inputs else {
             continue;
         };
         let others: Vec<_> = inventories
@@ -50,7 +50,7 @@ fn link_risks(responses: &mut Responses<Report>, now: Timestamp) {
             .chain(&unread)
             .collect();
         let namespace = report.data["namespace"].as_str().unwrap_or_default();
-        let mut risks = report_of(inventory, records, namespace, now, &others);
+        let mut risks = report_of(inventory, records, namespace, now, &others, destination);
         label_records(&mut risks, &["findings"], cluster);
         report.data["risks"] = risks;
     }

@@ -19,6 +19,7 @@ use kube::{Api, Client};
 use serde_json::{Value, json};
 
 use crate::api::experiment::ExperimentRun;
+use crate::base::advice::Destination;
 use crate::base::calendar::parse_own_duration;
 use crate::base::object::Object;
 use crate::cli::inputs::cluster::ClusterArgs;
@@ -102,7 +103,7 @@ pub(crate) struct Report {
     data: Value,
     chart: Value,
     /// The data of a period, from which a fleet assesses the risks again with all its clusters.
-    inputs: Option<(Inventory, Records)>,
+    inputs: Option<(Inventory, Records, Destination)>,
     /// Whether it shows the example data of the demo.
     pub(crate) is_example: bool,
 }
@@ -302,7 +303,9 @@ impl ReportArgs {
             crate::cli::commands::databases::select(&inventory, Some(namespace), None)?;
         }
         let inventory = policies.isolate(&inventory);
+        let destination = self.cluster.destination();
         let mut report = Report::of_period(&Period {
+            destination: &destination,
             since: now.checked_sub(self.since.unwrap_or_default()).unwrap_or(Timestamp::UNIX_EPOCH),
             until: now,
             namespace,
@@ -311,7 +314,7 @@ impl ReportArgs {
             objects: policies.found.iter().collect(),
             scenarios: scenarios.as_ref().map_or(&[], |it| &it.scenarios),
         });
-        report.inputs = Some((inventory, records));
+        report.inputs = Some((inventory, records, destination));
         Ok(report)
     }
 }

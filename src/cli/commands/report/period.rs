@@ -9,6 +9,7 @@ use super::chart::to_f64;
 use crate::api::experiment::status::RunOutcome;
 use crate::api::history::{DenialRecord, ReportedRun};
 use crate::api::policy::{EXEMPTION, GROUP};
+use crate::base::advice::Destination;
 use crate::base::identity::{self, APPROVER, AUTHOR};
 use crate::base::object::Object;
 use crate::cli::commands::risks::report_of;
@@ -32,6 +33,7 @@ pub(crate) struct Period<'a> {
     pub(crate) objects: Vec<&'a Object>,
     /// Scenarios to list even if they have no experiment.
     pub(crate) scenarios: &'a [Scenario],
+    pub(crate) destination: &'a Destination,
 }
 
 impl Period<'_> {
@@ -60,7 +62,7 @@ impl Period<'_> {
             "denialsKnown": !self.records.lacks_denials(),
             "totals": totals(&runs),
             "databases": self.databases(&runs),
-            "risks": report_of(self.inventory, self.records, self.namespace, self.until, &[]),
+            "risks": report_of(self.inventory, self.records, self.namespace, self.until, &[], self.destination),
             "scenarios": self.scenario_coverage(&runs),
             "denials": self.denials(),
             "exemptions": self.exemptions(),

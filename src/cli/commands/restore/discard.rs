@@ -7,8 +7,8 @@ use tokio::time::{Instant, sleep};
 
 use super::Restorer;
 use crate::api::experiment::restore::RestoreMethod;
+use crate::base::advice::{Advice, command};
 use crate::base::calendar::format_duration;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::database_records::volume_ref;
 use crate::cluster::k8s::dynamic::named_ref;
@@ -112,9 +112,7 @@ impl Restorer<'_, '_> {
             ),
         };
         let patch = r#"{"spec":{"persistentVolumeReclaimPolicy":"Delete"}}"#;
-        let flags = ClusterFlags::of(&self.args.live);
-        self.session.say(&format!(
-            "{lead}\n  kubectl{flags} patch persistentvolume {volume} --patch '{patch}'"
-        ))
+        let free = command!("kubectl patch persistentvolume {} --patch {}", volume, patch);
+        self.session.say(&self.session.text(&Advice::run(lead, free)))
     }
 }

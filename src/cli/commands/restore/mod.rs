@@ -22,6 +22,7 @@ use anyhow::bail;
 use clap::{ArgGroup, Args};
 use jiff::Timestamp;
 
+use crate::base::advice::{Command, command};
 use crate::base::calendar::parse_own_duration;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -159,7 +160,7 @@ impl Restorer<'_, '_> {
                     format!("The copy {} does not run: {}.", plan.name, failure.ending.message),
                     "It is from an earlier run, so it stays. To start again, first discard it:"
                         .to_owned(),
-                    self.command(&plan.name, "--discard"),
+                    self.command(&plan.name, &command!("--discard")),
                 ]))
             }
             Err(failure) => bail!(Stop(Box::pin(self.give_up(&original, &plan, &failure)).await?)),
@@ -167,7 +168,9 @@ impl Restorer<'_, '_> {
     }
 
     /// Returns this command with other options.
-    fn command(&self, name: &str, options: &str) -> String {
-        format!("  firebreak restore {}/{name} {options}{}", self.namespace, self.session.flags)
+    fn command(&self, name: &str, options: &Command) -> String {
+        self.session.line(
+            &command!("firebreak restore {}/{}", self.namespace, name).append(options.clone()),
+        )
     }
 }

@@ -11,12 +11,11 @@ use super::original::Original;
 use super::plan::Plan;
 use super::queries::Server;
 use super::target::{Target, show_time};
+use crate::base::advice::{Advice, Command, Shell, advice, command};
 use crate::base::calendar::format_measured;
-use crate::base::shell::shell_quote;
 use crate::cli::inputs::session::numbered;
 use crate::run::restore::Scratch;
 use crate::run::restore::reason::{DENIED, POINT_IN_TIME_NOT_REACHED, RESTORE_TIMED_OUT};
-use crate::run::supervise::stop::kubectl_name;
 
 impl Restored {
     fn describe_end(&self, plan: &Plan) -> String {
@@ -48,8 +47,15 @@ fn unused_name(original: &Original<'_>) -> String {
 
 /// Returns a command that loads a dump only if it is whole. A pipe would exit with 0 after a dump that failed, and
 /// would commit the part that came before the failure.
-fn dump_and_load(dump: &str, load: &str, file: &str) -> String {
-    format!("(umask 077; trap 'rm -f {file}' EXIT; {dump} >{file} && {load} <{file})")
+fn dump_and_load(dump: Command, load: Command, file: &str) -> Command {
+    Command::default()
+        .shell(Shell::Privately)
+        .append(command!("trap {} EXIT", command!("rm -f {}", file).plain()))
+        .shell(Shell::Then)
+        .append(dump.shell(Shell::ToFile).arg(file))
+        .shell(Shell::And)
+        .append(load.shell(Shell::FromFile).arg(file))
+        .shell(Shell::End)
 }
 
 impl Restorer<'_, '_> {
@@ -62,16 +68,10 @@ impl Restorer<'_, '_> {
         let (namespace, name) = (self.namespace, &plan.name);
         let mut steps = Vec::new();
         if let Some(server) = &restored.server {
-            let database = self
-                .largest_database(server)
-                .await
-                .as_deref()
-                .map_or("DATABASE".to_owned(), shell_quote);
+            let database = self.largest_database(server).await.unwrap_or("DATABASE".to_owned());
             let client = if server.is_postgres { "psql" } else { "mysql" };
-            steps.push(format!(
-                "To look at it:\n  {} {database}",
-                self.exec_command(server, " -it", client)
-            ));
+            let look = self.exec_command(server, Some("-it"), client).arg(&database);
+            steps.push(self.session.text(&Advice::run("To look at it:", look)));
             if self.args.new_database.is_none() {
                 steps.extend(self.copying_steps(original, plan, server, &database).await);
             }
@@ -80,8 +80,7 @@ impl Restorer<'_, '_> {
             steps.extend(self.finish_new_database(original, plan).await?);
         } else {
             if plan.has_replacement() {
-                let options =
-                    format!("{} --new-database {}", plan.target.options(), unused_name(original));
+                let options = plan.target.options().flag("--new-database", [unused_name(original)]);
                 steps.push(format!(
                     "To make this data the database, with all members and backups of its own, restore it under a real name:\n{}",
                     self.command(original.name(), &options)
@@ -89,7 +88,7 @@ impl Restorer<'_, '_> {
             }
             steps.push(format!(
                 "It stays, without backups, until you discard it:\n{}",
-                self.command(name, "--discard")
+                self.command(name, &command!("--discard"))
             ));
         }
         Ok(format!(
@@ -118,15 +117,18 @@ impl Restorer<'_, '_> {
         steps.push(format!(
                 "Point the clients, and any pooler, at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
             ));
-        steps.push(format!(
-            "Check that `firebreak backups {namespace}/{name}` shows a backup and a schedule."
-        ));
-        steps.push(format!(
-                "Put its manifest where you keep that of {}, which you can delete once you are sure:\n  kubectl{} get {} --output yaml",
-                original.name(),
-                self.session.flags,
-                kubectl_name(plan.manifests.objects[0].reference())
-            ));
+        steps.push(
+            advice![
+                "Check that ",
+                command!("firebreak backups {}/{}", namespace, name),
+                " shows a backup and a schedule."
+            ]
+            .text(&self.session.destination),
+        );
+        let get = command!("kubectl get")
+            .object(plan.manifests.objects[0].reference())
+            .args(["--output", "yaml"]);
+        steps.push(format!("Put its manifest where you keep that of {}, which you can delete once you are sure:\n{}", original.name(), self.session.line(&get)));
         Ok(steps)
     }
 
@@ -141,7 +143,7 @@ impl Restorer<'_, '_> {
         let Some(primary) = original.primary() else { return Vec::new() };
         // A dump of one database does not have its name, and a guess could replace the tables of another one.
         let target = if original.drill.job.is_some() && database == "restored" {
-            self.only_database(&primary).await.as_deref().map(shell_quote)
+            self.only_database(&primary).await
         } else {
             Some(database.to_owned())
         };
@@ -153,24 +155,31 @@ impl Restorer<'_, '_> {
         let target = target.as_deref().unwrap_or("DATABASE");
         // Neither dump of one table replaces a table that exists.
         let (one_table, all_tables, load) = if copy.is_postgres {
-            let dump = self.exec_command(copy, "", "pg_dump");
-            let psql = self.exec_command(&primary, " -i", "psql");
+            let dump = self.exec_command(copy, None, "pg_dump");
+            let psql = self.exec_command(&primary, Some("-i"), "psql");
             (
-                format!("{dump} --table TABLE {database}"),
-                format!("{dump} --clean --if-exists {database}"),
-                format!("{psql} --single-transaction --set ON_ERROR_STOP=1 --file - {target}"),
+                dump.clone().append(command!("--table TABLE {}", database)),
+                dump.append(command!("--clean --if-exists {}", database)),
+                psql.append(command!(
+                    "--single-transaction --set ON_ERROR_STOP=1 --file - {}",
+                    target
+                )),
             )
         } else {
-            let dump = self.exec_command(copy, "", "mysqldump");
+            let dump = self.exec_command(copy, None, "mysqldump");
             (
-                format!("{dump} --skip-add-drop-table --set-gtid-purged=OFF {database} TABLE"),
-                format!("{dump} --routines --set-gtid-purged=OFF {database}"),
-                format!("{} {target}", self.exec_command(&primary, " -i", "mysql")),
+                dump.clone().append(command!(
+                    "--skip-add-drop-table --set-gtid-purged=OFF {} TABLE",
+                    database
+                )),
+                dump.append(command!("--routines --set-gtid-purged=OFF {}", database)),
+                self.exec_command(&primary, Some("-i"), "mysql").arg(target),
             )
         };
+
         let file = format!("{}.sql", plan.name);
-        let [one_table, all_tables] =
-            [one_table, all_tables].map(|dump| dump_and_load(&dump, &load, &file));
+        let [one_table, all_tables] = [one_table, all_tables]
+            .map(|dump| dump_and_load(dump, load.clone(), &file).line(&self.session.destination));
         let mut steps = vec![format!(
             "To copy one table back, put its name in place of TABLE. The original must not have a table of that name, and your current directory needs room for the dump. Views on it, and the foreign keys of other tables to it, are not copied, so create those again.{placeholder}\n  {one_table}"
         )];
@@ -207,11 +216,8 @@ impl Restorer<'_, '_> {
             .await?;
         } else if ending.reason != DENIED {
             // firebreak deletes no real database, not even one that it has just created.
-            let resource = kubectl_name(plan.manifests.objects[0].reference());
-            lines.push(format!(
-                "Before you try again, delete it:\n  kubectl{} delete {resource}",
-                self.session.flags
-            ));
+            let delete = command!("kubectl delete").object(plan.manifests.objects[0].reference());
+            lines.push(self.session.text(&Advice::run("Before you try again, delete it:", delete)));
         }
         let last = last_transaction.and_then(|last| Timestamp::from_second(last.as_second()).ok());
         // `latest` would start from a backup after the gap, if there is one.
@@ -245,16 +251,17 @@ impl Restorer<'_, '_> {
 
 #[cfg(test)]
 mod tests {
-    use std::process::Command;
-
     use super::*;
 
     #[test]
     fn dump_is_loaded_only_if_it_is_whole() {
         let file = format!("firebreak-{}.sql", std::process::id());
-        for (dump, is_loaded) in [("echo rows", true), ("sh -c 'echo rows; exit 1'", false)] {
-            let output = Command::new("sh")
-                .args(["-c", &dump_and_load(dump, "cat", &file)])
+        for (dump, is_loaded) in [("echo rows", true), ("echo rows; exit 1", false)] {
+            let output = std::process::Command::new("sh")
+                .args([
+                    "-c",
+                    &dump_and_load(command!("sh -c {}", dump), command!("cat"), &file).plain(),
+                ])
                 .current_dir(std::env::temp_dir())
                 .output()
                 .unwrap();

@@ -11,6 +11,7 @@ use super::queries::Server;
 use super::target::{Target, show_time};
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
+use crate::base::advice::{AdvisedError, Destination, advice, command};
 use crate::base::object::Object;
 use crate::base::yaml;
 use crate::cli::commands::init::drafted_drill;
@@ -88,7 +89,7 @@ fn read_drill(path: &Path, group: &Group, inventory: &Inventory) -> anyhow::Resu
 }
 
 /// Says what is known about the backups of a database that firebreak cannot restore.
-fn unsupported(database: Assessment<'_>) -> Stop {
+fn unsupported(database: Assessment<'_>, destination: &Destination) -> Stop {
     let group = database.group;
     let mut lines = vec![format!("firebreak cannot restore {group} by itself.")];
     lines.push(match database.latest() {
@@ -101,12 +102,19 @@ fn unsupported(database: Assessment<'_>) -> Stop {
     });
     lines.push(match DatabaseOperator::of_database(group) {
         Some(operator) => format!("To restore one, {}.", operator.data.restored_with),
-        None => format!("`firebreak init drill {}/{}` drafts a Job for your own restore, which --drill=FILE runs.", group.namespace, group.name),
+        None => advice![
+            command!("firebreak init drill {}/{}", group.namespace, group.name),
+            " drafts a Job for your own restore, which --drill=FILE runs."
+        ]
+        .text(destination),
     });
-    lines.push(format!(
-        "`firebreak backups {}/{}` says more about its backups.",
-        group.namespace, group.name
-    ));
+    lines.push(
+        advice![
+            command!("firebreak backups {}/{}", group.namespace, group.name),
+            " says more about its backups."
+        ]
+        .text(destination),
+    );
     Stop(lines)
 }
 
@@ -125,9 +133,12 @@ impl Restorer<'_, '_> {
             .find_map(|group| Assessment::of(inventory, group, self.now));
         let Some(database) = database else {
             let hint = did_you_mean(nearest(name, groups().map(|group| group.name.as_str())));
-            bail!(
-                "found no database {namespace}/{name}{hint}; for one that was deleted, use `firebreak undelete`"
-            );
+            bail!(AdvisedError(advice![
+                format!(
+                    "found no database {namespace}/{name}{hint}; for one that was deleted, use "
+                ),
+                command!("firebreak undelete {}/{}", namespace, name)
+            ]));
         };
         let group = database.group;
         let drill = if let Some(Some(path)) = &self.args.drill {
@@ -140,7 +151,7 @@ impl Restorer<'_, '_> {
                 cron_jobs,
             ) {
                 (Some(drill), _) => drill,
-                (None, Ok(_)) => bail!(unsupported(database)),
+                (None, Ok(_)) => bail!(unsupported(database, &self.session.destination)),
                 (None, Err(error)) => {
                     bail!("failed to list the CronJobs that may take its dumps: {error}")
                 }

@@ -11,9 +11,9 @@ use super::original::Original;
 use super::target::{Target, show_time};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::base::advice::{Command, command};
 use crate::base::calendar::{format_age, format_measured};
 use crate::base::object::{Object, escape_to_one_line};
-use crate::base::shell::shell_quote;
 use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::scratch::SERVICE;
 use crate::operators::Undelete;
@@ -48,7 +48,7 @@ pub(super) struct Plan {
     /// The schedules of a new database, which are created once it runs.
     pub(super) schedules: Vec<Object>,
     /// The options that continue this restore.
-    pub(super) options: String,
+    pub(super) options: Command,
     pub(super) is_postgres: bool,
 }
 
@@ -101,16 +101,14 @@ fn replacement(
 
 impl Restorer<'_, '_> {
     /// Returns the options of this run, with a target that does not move.
-    pub(super) fn options_for(&self, target: &Target) -> String {
+    pub(super) fn options_for(&self, target: &Target) -> Command {
         let mode = match (&self.args.new_database, &self.args.drill) {
-            (Some(name), _) => format!(" --new-database {name}"),
-            (None, Some(Some(path))) => {
-                format!(" --drill={}", shell_quote(&path.to_string_lossy()))
-            }
-            (None, Some(None)) => " --drill".to_owned(),
-            (None, None) => String::new(),
+            (Some(name), _) => command!("--new-database {}", name),
+            (None, Some(Some(path))) => command!("--drill={}", path.display()),
+            (None, Some(None)) => command!("--drill"),
+            (None, None) => Command::default(),
         };
-        target.options() + &mode
+        target.options().append(mode)
     }
 
     pub(super) async fn plan(
@@ -131,12 +129,12 @@ impl Restorer<'_, '_> {
             ),
             Target::Latest => {}
         }
-        let origin = format!("{} {}", group.name, target.options());
+        let origin = format!("{} {}", group.name, target.options().plain());
         let options = self.options_for(&target);
         // A drill must restore again, and must not discard a copy that a user works with.
         let attempt = if self.args.drill.is_some() { self.now } else { Timestamp::UNIX_EPOCH };
         let uid = group.identity().map_or("", |identity| &identity.uid);
-        let id = id_of(&format!("{} {uid} {options} {attempt}", group.name));
+        let id = id_of(&format!("{} {uid} {} {attempt}", group.name, options.plain()));
         let scratch = Scratch { namespace: self.namespace, run: "", uid: &id };
         let mut manifests = self.manifests(original, scratch, &spec, &target).await?;
         let mark = json!({"metadata": {"annotations": {RESTORED_FROM: origin}}});

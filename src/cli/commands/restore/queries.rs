@@ -10,7 +10,7 @@ use tokio::io::{AsyncRead, AsyncReadExt as _};
 use tokio::time::timeout;
 
 use super::Restorer;
-use crate::base::shell::shell_quote;
+use crate::base::advice::{Command, command};
 use crate::model::inventory::{EngineFacts, Inventory, PodId};
 use crate::run::restore::checks::Answer;
 use crate::run::restore::reason::one_line;
@@ -60,16 +60,21 @@ async fn read(stream: Option<impl AsyncRead + Unpin>) -> String {
 
 impl Restorer<'_, '_> {
     /// Returns the command with which the user runs a program of the engine.
-    pub(super) fn exec_command(&self, server: &Server, options: &str, program: &str) -> String {
-        let words: Vec<String> = server.program(program).into_iter().map(shell_quote).collect();
-        format!(
-            "kubectl{} exec{options} --namespace {} {} --container {} -- {}",
-            self.session.flags,
-            self.namespace,
-            server.pod,
-            server.container,
-            words.join(" ")
-        )
+    pub(super) fn exec_command(
+        &self,
+        server: &Server,
+        options: Option<&str>,
+        program: &str,
+    ) -> Command {
+        command!("kubectl exec")
+            .args(options)
+            .append(command!(
+                "--namespace {} {} --container {} --",
+                self.namespace,
+                server.pod,
+                server.container
+            ))
+            .args(server.program(program))
     }
 
     /// Returns the only value of a query. The outer error means that the client could not be run.

@@ -10,6 +10,7 @@ use super::Restorer;
 use super::original::Original;
 use super::queries::Server;
 use super::target::{Target, show_time};
+use crate::base::advice::{advice, command};
 use crate::cli::inputs::session::Stop;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::model::assessment::Reach;
@@ -52,10 +53,12 @@ impl Restorer<'_, '_> {
     pub(super) fn describe_reach(&self, original: &Original<'_>) -> String {
         let group = original.database.group;
         if original.database.has_nothing_to_restore() {
-            return format!(
-                "{group} has no backup to restore. `firebreak backups {}/{}` says why.",
-                self.namespace, group.name
-            );
+            return advice![
+                format!("{group} has no backup to restore. "),
+                command!("firebreak backups {}/{}", self.namespace, group.name),
+                " says why."
+            ]
+            .text(&self.session.destination);
         }
         let mut lines = Vec::new();
         let example = match reach_of(original) {
@@ -65,7 +68,7 @@ impl Restorer<'_, '_> {
                 let example = match until.or(from.filter(|_| is_short).map(first_second)) {
                     Some(time) => Target::Time(time).options(),
                     None if from.is_none() => Target::Latest.options(),
-                    None => "--to '20m ago'".to_owned(),
+                    None => command!("--to {}", "20m ago"),
                 };
                 let from = from
                     .map_or("its first backup, whose time is unknown".to_owned(), |from| {
@@ -108,8 +111,8 @@ impl Restorer<'_, '_> {
 
     /// Returns the command after which the archive has a transaction that is later than any time so far.
     pub(super) fn archiving_command(&self, primary: &Server) -> String {
-        let psql = self.exec_command(primary, "", "psql");
-        format!("  {psql} -c 'SELECT txid_current()' -c 'SELECT pg_switch_wal()'")
+        let psql = self.exec_command(primary, None, "psql");
+        self.session.line(&psql.flag("-c", ["SELECT txid_current()", "SELECT pg_switch_wal()"]))
     }
 
     pub(super) async fn require_reachable(

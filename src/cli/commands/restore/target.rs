@@ -3,6 +3,7 @@
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, Zoned};
 
+use crate::base::advice::{Command, command};
 use crate::base::calendar::parse_own_duration;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -63,11 +64,11 @@ pub(super) fn show_time(time: Timestamp) -> String {
 
 impl Target {
     /// Returns the options that ask for the same again, however much later.
-    pub(super) fn options(&self) -> String {
+    pub(super) fn options(&self) -> Command {
         match self {
-            Self::Time(time) => format!("--to {time}"),
-            Self::Backup(name) => format!("--backup {name}"),
-            Self::Latest => "--to latest".to_owned(),
+            Self::Time(time) => command!("--to {}", time),
+            Self::Backup(name) => command!("--backup {}", name),
+            Self::Latest => command!("--to latest"),
         }
     }
 
@@ -128,7 +129,7 @@ mod tests {
             let text: String = (0..4).map(part).collect();
             if let Ok(target) = target_at(&text, NOW) {
                 assert_eq!(
-                    target_at(&target.options().replace("--to ", ""), NOW),
+                    target_at(&target.options().plain().replace("--to ", ""), NOW),
                     Ok(target),
                     "{text}"
                 );

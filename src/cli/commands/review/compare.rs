@@ -14,7 +14,7 @@ use crate::base::object::Object;
 use crate::cli::inputs::LACKS_PODS;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::Manifest;
-use crate::guard::judge::{Decision, Verdict};
+use crate::guard::judge::{Decision, Pass, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet, Violation, WindowTime};
 
 /// Verdicts of both versions on one object.
@@ -87,7 +87,7 @@ pub(super) fn judge_versions(
         let verdict = |policies: &PolicySet| Verdict {
             // The assessment is large and no longer needed.
             assessment: None,
-            ..admit(Context::preview(&inventory, policies), &subject.request, objects.now).verdict
+            ..admit(Context::preview(&inventory, policies), &subject.request, objects.now)
         };
         let pairs = versions.iter().map(|[before, after]| VerdictPair {
             before: verdict(before),
@@ -128,9 +128,9 @@ impl VerdictPair {
         }
     }
 
-    /// Returns the reason why the object was not judged, if neither version judged it.
+    /// Returns why no policy was asked about the object, if that holds for both versions.
     #[must_use]
-    pub(crate) fn skip_reason(&self) -> Option<&'static str> {
+    pub(crate) fn pass(&self) -> Option<Pass> {
         self.before.passed.and(self.after.passed)
     }
 }
@@ -140,7 +140,7 @@ type ViolationKey<'v> = (&'v str, &'v str, Enforcement, bool);
 
 /// Returns the parts of a verdict that are compared. Policy names are left out, because they make
 /// no difference to the user who submits the object.
-fn comparison_key(verdict: &Verdict) -> (Option<&str>, BTreeSet<ViolationKey<'_>>) {
+fn comparison_key(verdict: &Verdict) -> (Option<Pass>, BTreeSet<ViolationKey<'_>>) {
     let reasons = verdict.violations.iter();
     let reasons = reasons.map(|it| {
         let lifted = it.exempted_by.is_some();

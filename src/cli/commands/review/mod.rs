@@ -116,7 +116,11 @@ impl ReviewArgs {
             }
         }
         let weakened = self.weakened(&before, &after)?;
-        let terms = ReviewTerms { weakened: &weakened, judges_windows: file_time.is_none() };
+        let terms = ReviewTerms {
+            weakened: &weakened,
+            judges_windows: file_time.is_none(),
+            destination: &self.against.inputs.meant.destination(),
+        };
         let unjudged: Vec<_> = clusters
             .iter()
             .flat_map(|objects| compare::without_pods(objects, &after.set))

@@ -21,9 +21,9 @@ use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::inputs::repository::{RepositoryArgs, RepositoryObjects};
 use crate::cli::inputs::time::FileTime;
 use crate::cli::inputs::{InputArgs, InputRequest, SubmitterArgs};
-use crate::cli::report::{self, NotJudged};
+use crate::cli::report::Passes;
 use crate::cluster::k8s::stored_runs::list_experiments;
-use crate::guard::judge::{partition_owned, without_status};
+use crate::guard::judge::{Pass, partition_owned, without_status};
 use crate::model::inventory::{ClusterCache, Inventory, Origin};
 use crate::run::sanctioned::KIND;
 
@@ -37,7 +37,7 @@ pub(crate) struct ReviewInputArgs {
     #[arg(skip)]
     project_paths: Vec<String>,
     #[command(flatten)]
-    inputs: InputArgs,
+    pub(super) inputs: InputArgs,
     #[command(flatten)]
     repository: RepositoryArgs,
     #[command(flatten)]
@@ -52,8 +52,8 @@ pub(crate) struct ReviewInputs {
     pub(crate) inventory: Inventory,
     /// Time at which to judge.
     pub(crate) now: Timestamp,
-    /// Objects that are not judged, by reason and kind.
-    pub(crate) not_judged: NotJudged,
+    /// Objects about which no policy is asked.
+    pub(crate) passes: Passes,
     /// Documents found in directories that are not Kubernetes objects.
     pub(crate) skipped: Vec<SourceLocation>,
     /// Inputs that could not be read.
@@ -134,11 +134,11 @@ impl ReviewInputArgs {
         let state = self.read_cluster(&reader, &inputs, world)?;
         let mut failures: Vec<InputFailure> =
             inputs.failures.iter().map(InputFailure::from).collect();
-        let mut not_judged = NotJudged::new();
+        let mut passes = Passes::default();
         let mut found: Vec<SourcedObject> = inputs.manifests.iter().map(with_source).collect();
         if self.paths.is_empty() {
             failures.extend(state.list_failures);
-            let mut applied = remove_children(state.chaos, &mut not_judged);
+            let mut applied = remove_children(state.chaos, &mut passes);
             let in_files: BTreeSet<_> =
                 found.iter().map(|(_, object)| object.reference()).collect();
             applied.retain(|(_, object)| !in_files.contains(object.reference()));
@@ -148,7 +148,7 @@ impl ReviewInputArgs {
             subjects: Vec::new(),
             inventory: state.inventory,
             now: self.inputs.now.unwrap_or_else(Timestamp::now),
-            not_judged,
+            passes,
             skipped: inputs.skipped.iter().map(SourceLocation::from).collect(),
             failures,
         };
@@ -266,11 +266,11 @@ fn live_chaos_objects(cluster: &ClusterCache) -> Vec<SourcedObject> {
 
 /// Removes objects that are created by another of the objects, such as the runs of a schedule. Only
 /// the parent is judged.
-fn remove_children(objects: Vec<SourcedObject>, not_judged: &mut NotJudged) -> Vec<SourcedObject> {
+fn remove_children(objects: Vec<SourcedObject>, passes: &mut Passes) -> Vec<SourcedObject> {
     let (children, independent) = partition_owned(objects, |(_, object)| object);
     for (_, object) in &children {
         let kind = &object.reference().kind;
-        report::count_not_judged(not_judged, "made by an object that is judged", kind);
+        passes.count(Pass::harmless("made by an object that is judged"), kind);
     }
     independent
 }

@@ -10,10 +10,11 @@ use super::diff::{self, PolicyChange};
 use super::objects::ReviewInputs;
 use super::version::PolicyVersion;
 use super::weakening::WeakenedPolicy;
+use crate::base::advice::Destination;
 use crate::base::request::{Request, User};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::manifest::Manifest;
-use crate::cli::report::{self, NotJudged, ReportedObject, ReportedViolation, VERSION};
+use crate::cli::report::{Passes, ReportedObject, ReportedViolation, VERSION};
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
@@ -140,8 +141,9 @@ pub(crate) struct ReviewSummary {
     pub(crate) same: usize,
     /// Compared objects that cannot be fully parsed. They are denied regardless of the policies.
     pub(crate) unreadable: usize,
-    /// Objects that were not judged, by reason and kind.
-    pub(crate) not_judged: NotJudged,
+    /// Objects about which no policy was asked.
+    #[serde(flatten)]
+    pub(crate) passes: Passes,
 }
 
 /// What a review counts, besides the verdicts on chaos.
@@ -150,6 +152,7 @@ pub(super) struct ReviewTerms<'w> {
     pub(super) weakened: &'w [WeakenedPolicy],
     /// Whether there is a time at which to judge windows. Otherwise they are only compared.
     pub(super) judges_windows: bool,
+    pub(super) destination: &'w Destination,
 }
 
 impl<'w> ReviewTerms<'w> {
@@ -229,11 +232,11 @@ pub(super) fn review_clusters<'w>(
     });
     let uncounted = terms.add_weakenings(&mut pairs);
     let objects = clusters.swap_remove(0);
-    let mut summary = ReviewSummary { not_judged: objects.not_judged, ..ReviewSummary::default() };
+    let mut summary = ReviewSummary { passes: objects.passes, ..ReviewSummary::default() };
     let mut classified = Vec::new();
     for pair in &pairs {
-        if let Some(reason) = pair.skip_reason() {
-            report::count_not_judged(&mut summary.not_judged, reason, &pair.after.subject.kind);
+        if let Some(pass) = pair.pass() {
+            summary.passes.count(pass, &pair.after.subject.kind);
             continue;
         }
         let verdict_change = pair.change();
@@ -257,7 +260,10 @@ pub(super) fn review_clusters<'w>(
         from: before.name.clone(),
         to: after.name.clone(),
         same: same.collect(),
-        changes: classified.into_iter().filter_map(object_change).collect(),
+        changes: classified
+            .into_iter()
+            .filter_map(|(change, pair)| object_change(change, pair, terms.destination))
+            .collect(),
         policies: diff::diff_policies(before, after),
         unused: unused(&effects),
         shadowed: shadowed(&effects),
@@ -287,7 +293,11 @@ impl ReviewSummary {
     }
 }
 
-fn object_change((verdict_change, pair): (VerdictChange, &VerdictPair)) -> Option<ObjectChange> {
+fn object_change(
+    verdict_change: VerdictChange,
+    pair: &VerdictPair,
+    destination: &Destination,
+) -> Option<ObjectChange> {
     let change = match verdict_change {
         VerdictChange::Denied => ChangeKind::Denied,
         VerdictChange::Allowed => ChangeKind::Allowed,
@@ -298,16 +308,17 @@ fn object_change((verdict_change, pair): (VerdictChange, &VerdictPair)) -> Optio
         source: pair.source.clone(),
         object: ReportedObject::from(&pair.after.subject),
         change,
-        before: VersionVerdict::from(&pair.before),
-        after: VersionVerdict::from(&pair.after),
+        before: VersionVerdict::new(&pair.before, destination),
+        after: VersionVerdict::new(&pair.after, destination),
     })
 }
 
-impl From<&Verdict> for VersionVerdict {
-    fn from(verdict: &Verdict) -> Self {
+impl VersionVerdict {
+    fn new(verdict: &Verdict, destination: &Destination) -> Self {
+        let report = |violation| ReportedViolation::new(violation, destination);
         Self {
             decision: verdict.decision.name(),
-            violations: verdict.violations.iter().map(ReportedViolation::from).collect(),
+            violations: verdict.violations.iter().map(report).collect(),
         }
     }
 }

@@ -45,7 +45,7 @@ pub(crate) fn write(out: &mut dyn Write, report: &ReviewReport) -> io::Result<()
     let exemptions = exemptions.map(|it| with_location(&it.source, &describe_idle(it)));
     write_list(out, ("unused or expired:\n", "  ", "\n"), exemptions)?;
     footer::write_skipped(out, &report.skipped, &report.failures)?;
-    footer::write_not_judged(out, "not judged", &report.summary.not_judged)?;
+    report.summary.passes.write(out)?;
     writeln!(out, "{} to {}: {}", report.from, report.to, counts(report))
 }
 
@@ -203,9 +203,12 @@ pub(crate) fn counts(report: &ReviewReport) -> String {
         (summary.reasons, "with different reasons"),
         (summary.same, "unchanged"),
     ];
+    let [harmless, no_database, not_checked] = summary.passes.totals();
     let if_nonzero = [
         (summary.unreadable, "unparsable (denied by any policy)"),
-        (footer::total(&summary.not_judged), "not judged"),
+        harmless,
+        no_database,
+        not_checked,
         (report.skipped.len(), "skipped"),
         (report.failures.len(), "unreadable"),
     ];

@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::Manifest;
@@ -67,7 +68,7 @@ impl WeakenedPolicy {
         };
         let violation = Violation {
             message: self.message(),
-            remedy,
+            remedy: remedy.into(),
             enforcement,
             ..Violation::new(Reason::PolicyWeakened)
         };
@@ -80,7 +81,7 @@ pub(crate) fn with_reason(violation: Violation, reason: Option<&str>) -> Violati
     match reason {
         Some(reason) => Violation {
             message: format!("{}, with the reason {reason:?}", violation.message),
-            remedy: String::new(),
+            remedy: Advice::default(),
             enforcement: Enforcement::Warn,
             ..violation
         },

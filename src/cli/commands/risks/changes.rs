@@ -2,30 +2,22 @@
 
 use serde_json::{Value, json};
 
-use crate::base::shell::shell_quote;
-use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::base::advice::{Destination, command};
 use crate::cli::report::ReportedObject;
 use crate::risk::{Action, Change};
-use crate::run::supervise::stop::kubectl_name;
 
-pub(super) fn command(change: &Change, flags: &ClusterFlags) -> String {
-    let object = kubectl_name(&change.object);
-    let quoted = |value: &Value| shell_quote(&value.to_string());
-    match &change.action {
-        Action::MergePatch(patch) => {
-            format!("kubectl{flags} patch {object} --type merge -p {}", quoted(patch))
-        }
-        Action::JsonPatch(patch) => {
-            format!("kubectl{flags} patch {object} --type json -p {}", quoted(patch))
-        }
-        Action::Create(manifest) => {
-            format!("echo {} | kubectl{flags} create -f -", quoted(manifest))
-        }
-        Action::Delete => format!("kubectl{flags} delete {object}"),
-    }
+pub(super) fn command(change: &Change, destination: &Destination) -> String {
+    let kubectl = |verb: &str| command!("kubectl {}", verb).object(&change.object);
+    let command = match &change.action {
+        Action::MergePatch(patch) => kubectl("patch").append(command!("--type merge -p {}", patch)),
+        Action::JsonPatch(patch) => kubectl("patch").append(command!("--type json -p {}", patch)),
+        Action::Create(manifest) => command!("echo {} | kubectl create -f -", manifest),
+        Action::Delete => kubectl("delete"),
+    };
+    command.line(destination)
 }
 
-pub(super) fn to_json(change: &Change, flags: &ClusterFlags) -> Value {
+pub(super) fn to_json(change: &Change, destination: &Destination) -> Value {
     let mut record = match &change.action {
         Action::MergePatch(patch) => {
             json!({"operation": "Patch", "patchType": "merge", "patch": patch})
@@ -37,6 +29,6 @@ pub(super) fn to_json(change: &Change, flags: &ClusterFlags) -> Value {
         Action::Delete => json!({"operation": "Delete"}),
     };
     record["object"] = json!(ReportedObject::from(&change.object));
-    record["command"] = json!(command(change, flags));
+    record["command"] = json!(command(change, destination));
     record
 }

@@ -6,8 +6,9 @@ use serde_json::{Value, json};
 
 use super::maintenance::{Output, with_database};
 use super::{RiskInput, RisksArgs};
-use crate::base::shell::shell_quote;
+use crate::base::advice::{Command, command};
 use crate::model::inventory::{Inventory, NodeId};
+use crate::operators::Promotion;
 use crate::risk::{DrainCheck, DrainOrder, Outage, PENDING_LABEL, Safety, Wave};
 
 /// Time for which the printed commands wait.
@@ -26,50 +27,56 @@ fn node_names<'i>(nodes: &[NodeId], inventory: &'i Inventory) -> Vec<&'i str> {
 impl RisksArgs {
     /// Returns the steps of the first wave.
     fn steps(&self, order: &DrainOrder, wave: &Wave, input: &RiskInput) -> Vec<Step> {
-        let RiskInput { inventory, flags, .. } = input;
-        let step =
-            |description: &str, command| Step { description: description.to_owned(), command };
-        let names: Vec<String> =
-            node_names(&wave.nodes, inventory).into_iter().map(shell_quote).collect();
-        let nodes = names.join(" ");
+        let inventory = &input.inventory;
+        // These steps drain real nodes, so files cannot say when that is safe.
+        let destination = &self.cluster.live.destination();
+        let step = |description: &str, command: Option<Command>| Step {
+            description: description.to_owned(),
+            command: command.map(|command| command.line(destination)),
+        };
+        let nodes = node_names(&wave.nodes, inventory);
         let is_last = order.waves.len() == 1 && order.blocked.is_empty();
+
         let mut steps = Vec::new();
         if !order.is_resumed {
-            let label = format!("kubectl{flags} label nodes --all {PENDING_LABEL}=pending");
+            let label = command!("kubectl label nodes --all {}=pending", PENDING_LABEL);
             steps.push(step("Mark the nodes that have yet to be done", Some(label)));
         }
         for switchover in &wave.switchovers {
-            let group = inventory.group(switchover.group);
-            let instruction = &switchover.instruction;
-            steps.push(if switchover.is_command {
-                step(&format!("Switch over {group}"), Some(flags.add_to(instruction)))
-            } else {
-                step(&format!("Switch over {group}: {instruction}"), None)
+            let purpose = format!("Switch over {}", inventory.group(switchover.group));
+            steps.push(match &switchover.instruction {
+                Promotion::Command(command) => step(&purpose, Some(command.clone())),
+                Promotion::ByHand(how) => {
+                    step(&format!("{purpose}: {}", how.sentence(destination)), None)
+                }
             });
         }
-        let policies = self.policy.iter().map(|path| format!(" --policy {}", shell_quote(path)));
-        let risks = format!("firebreak risks{flags}{}", policies.collect::<String>());
-        let force = if wave.outages.iter().any(|outage| outage.is_bare) { " --force" } else { "" };
-        let drain = format!(
-            "{risks} --may-drain {} --wait {WAIT} && kubectl{flags} drain {nodes} --ignore-daemonsets --delete-emptydir-data{force} --timeout {WAIT}",
-            names.join(",")
-        );
+
+        let risks = command!("firebreak risks").flag("--policy", &self.policy);
+        let drain = risks
+            .clone()
+            .append(command!("--may-drain {} --wait {} && kubectl drain", nodes.join(","), WAIT))
+            .args(&nodes)
+            .args(["--ignore-daemonsets", "--delete-emptydir-data"])
+            .switch("--force", wave.outages.iter().any(|outage| outage.is_bare))
+            .flag("--timeout", [WAIT]);
         steps.push(step(
             "Drain its nodes once that is safe. If this fails, uncordon them and stop",
             Some(drain),
         ));
         steps.push(step("Upgrade or replace them", None));
-        let release = format!(
-            "kubectl{flags} label nodes {nodes} {PENDING_LABEL}- && kubectl{flags} uncordon {nodes}"
-        );
+
+        let release = command!("kubectl label nodes")
+            .args(&nodes)
+            .append(command!("{}- && kubectl uncordon", PENDING_LABEL))
+            .args(&nodes);
         steps.push(step("Release those that were not replaced", Some(release)));
         if !is_last {
-            let size =
-                self.wave_size.map(|size| format!(" --wave-size {size}")).unwrap_or_default();
-            steps.push(step(
-                "Plan the next wave",
-                Some(format!("{risks} --drain-order{size} --wait {WAIT}")),
-            ));
+            let plan = risks
+                .arg("--drain-order")
+                .flag("--wave-size", self.wave_size)
+                .flag("--wait", [WAIT]);
+            steps.push(step("Plan the next wave", Some(plan)));
         }
         steps
     }
@@ -124,15 +131,17 @@ impl Output<'_> {
         }
         for (node, obstacles) in &order.blocked {
             let node = inventory.node(*node).name.as_str();
-            let causes: Vec<&str> =
-                obstacles.iter().map(|obstacle| obstacle.message.as_str()).collect();
+            let causes: Vec<String> = obstacles
+                .iter()
+                .map(|obstacle| obstacle.message.sentence(&self.destination))
+                .collect();
             self.worst = Safety::Outage;
             self.line(&format!("Blocked: {node}"));
             for cause in &causes {
                 self.line(&format!("  {cause}"));
             }
             if obstacles.iter().all(|obstacle| obstacle.is_passing) {
-                self.awaited = self.awaited.take().or(causes.first().map(ToString::to_string));
+                self.awaited = self.awaited.take().or(causes.first().cloned());
             }
             self.record("blocked", json!({"node": node, "causes": causes}));
         }
@@ -144,7 +153,7 @@ impl Output<'_> {
         let mut switchovers = Vec::new();
         for switchover in &wave.switchovers {
             let group = inventory.group(switchover.group);
-            let instruction = input.flags.add_to(&switchover.instruction);
+            let instruction = switchover.instruction.line(&input.destination);
             let [from, to] =
                 [switchover.from, switchover.to].map(|pod| inventory.pod(pod).name.as_str());
             self.line(&format!("  switch over {group} from {from} to {to}"));
@@ -207,9 +216,10 @@ impl Output<'_> {
             self.record("down", record);
         }
         for obstacle in obstacles {
-            self.line(&format!("Blocked: {}", obstacle.message));
-            self.record("obstacles", json!({"message": obstacle.message}));
-            self.awaited.get_or_insert(obstacle.message);
+            let message = obstacle.message.sentence(&self.destination);
+            self.line(&format!("Blocked: {message}"));
+            self.record("obstacles", json!({"message": message}));
+            self.awaited.get_or_insert(message);
         }
     }
 }

@@ -114,7 +114,7 @@ impl RisksArgs {
                 && earlier.any(|cluster| cluster.has_data_of(group))
             {
                 row.finding.severity = Severity::High;
-                row.finding.fix = format!("compare its backup job or schedule with that at {base}, and correct it: a job must dump all data, from this database's Service, to lasting storage");
+                row.finding.fix = format!("compare its backup job or schedule with that at {base}, and correct it: a job must dump all data, from this database's Service, to lasting storage").into();
                 row.finding.evidence.insert(
                     0,
                     format!("the manifests show a backup of it at {base}, and no longer do"),

@@ -11,11 +11,11 @@ use super::RisksArgs;
 use super::report::{Selected, runs_of};
 use crate::api::history::ReportedRun;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
+use crate::base::advice::Destination;
 use crate::base::object::{Object, ObjectRef, namespace_or_default};
 use crate::cli::commands::databases::select;
 use crate::cli::inputs::cluster::{read_world, split_with_profiles};
 use crate::cli::inputs::databases::apply_backup_defaults;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::cli::inputs::policies::{PolicyOverride, WorldPolicies};
@@ -42,7 +42,7 @@ type ResourceKey = [String; 4];
 pub(crate) struct RiskInput {
     pub(super) inventory: Inventory,
     records: Records,
-    pub(super) flags: ClusterFlags,
+    pub(super) destination: Destination,
     /// The policies and Exemptions of the cluster. Of a live one, they are read only for drains.
     found_policies: Vec<Object>,
     /// The policies that judge evictions.
@@ -82,12 +82,8 @@ impl RisksArgs {
             }
             input.policies = Self::drain_policies(&overrides, &input)?;
         }
-        let flags = if is_world {
-            ClusterFlags::of_world(&self.cluster.world)
-        } else {
-            ClusterFlags::of(&self.cluster.live)
-        };
-        Ok(RiskInput { flags, ..input })
+        let destination = self.cluster.destination();
+        Ok(RiskInput { destination, ..input })
     }
 
     fn drain_policies(given: &PolicyOverride, input: &RiskInput) -> anyhow::Result<PolicySet> {

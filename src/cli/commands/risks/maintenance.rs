@@ -7,6 +7,7 @@ use anyhow::{bail, ensure};
 use serde_json::{Value, json};
 
 use super::{RiskInput, RisksArgs, RisksFormat, in_cluster};
+use crate::base::advice::Destination;
 use crate::base::object::escape_to_one_line;
 use crate::cli::report::{self, VERSION};
 use crate::cli::terminal::Outcome;
@@ -22,6 +23,8 @@ const POLL_INTERVAL: Duration = Duration::from_secs(5);
 pub(super) struct Output<'c> {
     /// The cluster that is being added.
     cluster: &'c str,
+    /// Where the commands for that cluster must go.
+    pub(super) destination: Destination,
     json: Value,
     pub(super) lines: Vec<String>,
     pub(super) worst: Safety,
@@ -83,6 +86,7 @@ impl RisksArgs {
         };
         let mut output = Output {
             cluster: "",
+            destination: Destination::default(),
             json,
             lines: Vec::new(),
             worst: Safety::Safe,
@@ -93,6 +97,7 @@ impl RisksArgs {
         for (cluster, input) in clusters {
             let inventory = &input.inventory;
             output.cluster = cluster;
+            output.destination.clone_from(&input.destination);
             let budgets = inventory.budgets_unavailable().filter(|_| self.is_drain());
             let gaps = inventory.unreadable().iter().map(String::as_str).chain(budgets);
             output.gaps.extend(gaps.map(|gap| in_cluster(cluster, gap)));
@@ -207,7 +212,7 @@ impl Output<'_> {
             self.worst = self.worst.min(consequence.safety);
             self.line(&format!("{result:9}  {group}: {}", consequence.evidence));
             let switchover =
-                consequence.switchover.map(|instruction| input.flags.add_to(&instruction));
+                consequence.switchover.map(|instruction| instruction.line(&input.destination));
             if let Some(instruction) = &switchover {
                 self.line(&format!("{:9}  first: {instruction}", ""));
             }

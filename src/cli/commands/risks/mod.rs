@@ -272,7 +272,7 @@ impl RisksArgs {
         {
             match self.select(input) {
                 Ok(selected) => {
-                    let source = ClusterSource { name: cluster, flags: &input.flags };
+                    let source = ClusterSource { name: cluster, destination: &input.destination };
                     let mut rows =
                         report.assess(source, &input.inventory, input.runs(), &copies, &selected);
                     rows.retain_mut(|row| is_shown(input, row));

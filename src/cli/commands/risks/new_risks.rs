@@ -9,8 +9,8 @@ use super::RisksArgs;
 use super::gate::{name, unnamed};
 use super::overview::names_by_reason;
 use super::row::Row;
+use crate::base::advice::{advice, command};
 use crate::base::object::escape_to_one_line;
-use crate::base::shell::shell_quote;
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::repository::RepositoryObjects;
@@ -61,8 +61,8 @@ impl NewRisks {
         let (failing, others): (Vec<&Row<'_>>, Vec<_>) =
             report.findings.iter().partition(|row| args.fails_gate(row));
         let lines = describe(&failing);
-        let quoted: Vec<String> = paths.iter().map(|path| shell_quote(path)).collect();
-        let command = format!("`firebreak risks {} --all` lists them", quoted.join(" "));
+        let command =
+            advice![command!("firebreak risks").args(paths).arg("--all"), " lists them"].plain();
         let mut remarks = Vec::new();
         let others = short_list(others.into_iter().map(|row| match &row.finding.accepted {
             Some(accepted) => {

@@ -6,8 +6,8 @@ use std::io::{self, Write};
 
 use super::report::RisksReport;
 use super::row::Row;
+use crate::base::advice::{Advice, shell_quote};
 use crate::base::object::escape_to_one_line;
-use crate::base::shell::shell_quote;
 use crate::risk::{Level, Reason, Severity, Topic};
 
 /// The causes may fill this many lines of a terminal that is this wide.
@@ -63,17 +63,17 @@ pub(super) fn names_by_reason<'r>(rows: impl Iterator<Item = &'r Row<'r>>) -> Ve
 impl Cause<'_> {
     /// Names first the databases that the most common fix covers.
     fn lines(&self) -> Vec<String> {
-        let mut by_fix = BTreeMap::<&str, Vec<&Row<'_>>>::new();
+        let mut by_fix = BTreeMap::<&Advice, Vec<&Row<'_>>>::new();
         for row in &self.rows {
             by_fix.entry(&row.finding.fix).or_default().push(row);
         }
         let Some((fix, covered)) =
-            by_fix.iter().min_by_key(|(fix, rows)| (Reverse(rows.len()), fix.len()))
+            by_fix.iter().min_by_key(|(fix, rows)| (Reverse(rows.len()), fix.plain().len()))
         else {
             return Vec::new();
         };
         let others: Vec<&Row<'_>> =
-            self.rows.iter().copied().filter(|row| row.finding.fix != *fix).collect();
+            self.rows.iter().copied().filter(|row| row.finding.fix != **fix).collect();
         let example = covered.first().and_then(|row| row.finding.evidence.first());
         let lead = if covered.len() > 1 { "the first: " } else { "" };
         let is_common = covered.iter().all(|row| row.finding.evidence.first() == example);
@@ -85,7 +85,15 @@ impl Cause<'_> {
             example.map(|evidence| format!("  {}{evidence}", if is_common { "" } else { lead })),
         );
         if let Some(first) = covered.first() {
-            let has_name = first.finding.fix_for(first.group) != *fix;
+            if first.finding.reason == Reason::NotServing
+                || first.finding.reason == Reason::MembersDown
+            {
+                lines.extend(
+                    first.finding.evidence.iter().skip(1).map(|cause| format!("  {cause}")),
+                );
+            }
+
+            let has_name = first.finding.fix_for(first.group) != **fix;
             let label =
                 if has_name && covered.len() > 1 { "fix, shown for the first" } else { "fix" };
             lines.extend(first.fix_lines(label).iter().map(|line| format!("  {line}")));
@@ -98,7 +106,7 @@ impl Cause<'_> {
 }
 
 impl RisksReport<'_> {
-    /// Returns the causes of at least medium severity: the worst first, and then the most common.
+    /// Returns the causes of at least medium severity: what is broken now, then the worst, and then the most common.
     fn causes(&self) -> Vec<Cause<'_>> {
         let mut topics = BTreeSet::new();
         let mut by_cause = BTreeMap::<_, Vec<&Row<'_>>>::new();
@@ -116,8 +124,14 @@ impl RisksReport<'_> {
             .into_iter()
             .map(|((severity, reason), rows)| Cause { severity, reason, rows })
             .collect();
-        causes
-            .sort_by_key(|cause| (cause.severity, cause.reason.topic(), Reverse(cause.rows.len())));
+        causes.sort_by_key(|cause| {
+            (
+                cause.rows.iter().all(|row| !row.finding.is_present),
+                cause.severity,
+                cause.reason.topic(),
+                Reverse(cause.rows.len()),
+            )
+        });
         causes
     }
 

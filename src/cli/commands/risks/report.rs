@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 use super::in_cluster;
 use super::row::Row;
 use crate::api::history::ReportedRun;
+use crate::base::advice::Destination;
 use crate::base::object::escape_to_one_line;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::records::{Records, not_installed};
 use crate::cli::report::VERSION;
@@ -92,7 +92,7 @@ pub(crate) struct Summary {
 pub(super) struct ClusterSource<'i> {
     /// Empty unless it is one of several.
     pub(super) name: &'i str,
-    pub(super) flags: &'i ClusterFlags,
+    pub(super) destination: &'i Destination,
 }
 
 /// Returns the runs on record, or the reason why some may be missing. Without the CRDs there are none.
@@ -111,8 +111,9 @@ pub(crate) fn report_of(
     namespace: &str,
     now: Timestamp,
     others: &[&Inventory],
+    destination: &Destination,
 ) -> Value {
-    json!(RisksReport::of(inventory, records, namespace, now, others))
+    json!(RisksReport::of(inventory, records, namespace, now, others, destination))
 }
 
 impl<'i> RisksReport<'i> {
@@ -139,6 +140,7 @@ impl<'i> RisksReport<'i> {
         namespace: &str,
         now: Timestamp,
         others: &[&Inventory],
+        destination: &'i Destination,
     ) -> Self {
         let gaps = inventory
             .unavailable()
@@ -159,7 +161,7 @@ impl<'i> RisksReport<'i> {
             declared: declared.map(|declared| (declared, None)).collect(),
         };
         let rows = report.assess(
-            ClusterSource { name: "", flags: ClusterFlags::NONE },
+            ClusterSource { name: "", destination },
             inventory,
             runs_of(records),
             &copies,
@@ -173,7 +175,7 @@ impl<'i> RisksReport<'i> {
     /// Lists the selected databases, and returns their findings.
     pub(super) fn assess(
         &mut self,
-        ClusterSource { name: cluster, flags }: ClusterSource<'i>,
+        ClusterSource { name: cluster, destination }: ClusterSource<'i>,
         inventory: &'i Inventory,
         runs: Result<Vec<&ReportedRun>, &str>,
         copies: &Copies,
@@ -184,7 +186,7 @@ impl<'i> RisksReport<'i> {
         self.not_shown = self.not_shown.or(is_manifest.then_some(NOT_IN_MANIFESTS));
         let row = |group, source, is_declared, finding: Finding| Row {
             cluster,
-            flags,
+            destination,
             group,
             source,
             is_manifest,

@@ -5,8 +5,8 @@ use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
 
 use super::{changes, in_cluster};
+use crate::base::advice::Destination;
 use crate::base::object::escape_to_one_line;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::terminal::columns::short_list;
 use crate::model::inventory::Group;
@@ -17,7 +17,7 @@ const BACKUP_ASPECTS: [&str; 3] = ["interval", "schedule", "store"];
 
 pub(crate) struct Row<'i> {
     pub(super) cluster: &'i str,
-    pub(super) flags: &'i ClusterFlags,
+    pub(super) destination: &'i Destination,
     pub(crate) group: &'i Group,
     pub(super) source: Option<&'i SourceLocation>,
     /// Whether the database exists only as a manifest, so that its file identifies it.
@@ -71,14 +71,13 @@ impl Row<'_> {
             self.database(),
             finding.reason.name().to_owned(),
             detail,
-            finding.fix_for(self.group),
+            finding.fix_for(self.group).sentence(self.destination),
         ]
     }
 
     /// Returns the fix after a label: on the same line, or as a numbered list if it has several steps.
     pub(super) fn fix_lines(&self, label: &str) -> Vec<String> {
-        let mut steps = self.finding.steps_for(self.group);
-        self.flags.add_to_steps(&mut steps);
+        let steps = self.finding.fix_for(self.group).step_texts(self.destination);
         if let [only] = steps.as_slice() {
             return vec![format!("{label}: {only}")];
         }
@@ -100,11 +99,11 @@ impl Row<'_> {
                 }),
             )
             .chain(self.fix_lines("fix"))
-            .chain(commands.map(|change| format!("  {}", changes::command(change, self.flags))))
+            .chain(
+                commands.map(|change| format!("  {}", changes::command(change, self.destination))),
+            )
             .chain(finding.proof.map(|proof| {
-                let mut steps = [proof.describe(self.group)];
-                self.flags.add_to_steps(&mut steps);
-                format!("experiment: {}", steps.concat())
+                format!("experiment: {}", proof.describe(self.group).sentence(self.destination))
             }))
             .map(|line| escape_to_one_line(&line))
             .collect()
@@ -131,15 +130,20 @@ impl Serialize for Row<'_> {
         map.serialize_entry("summary", finding.reason.meaning())?;
         map.serialize_entry("subjects", &finding.subjects)?;
         map.serialize_entry("evidence", &finding.evidence)?;
-        map.serialize_entry("fix", &finding.fix_for(group))?;
-        map.serialize_entry("steps", &finding.steps_for(group))?;
+        let fix = finding.fix_for(group);
+        map.serialize_entry("fix", &fix.sentence(self.destination))?;
+        map.serialize_entry("steps", &fix.step_texts(self.destination))?;
+        map.serialize_entry("advice", &fix.pieces(self.destination))?;
         let remedy = &finding.remedy;
-        let changes: Vec<Value> =
-            remedy.changes.iter().map(|change| changes::to_json(change, self.flags)).collect();
+        let changes: Vec<Value> = remedy
+            .changes
+            .iter()
+            .map(|change| changes::to_json(change, self.destination))
+            .collect();
         map.serialize_entry("prerequisites", &remedy.prerequisites)?;
         map.serialize_entry("changes", &changes)?;
         map.serialize_entry("restartsMembers", &remedy.restarts_members)?;
-        let experiment = finding.proof.map(|proof| json!({"description": proof.describe(group), "manifest": proof.manifest(group)}));
+        let experiment = finding.proof.map(|proof| json!({"description": proof.describe(group).sentence(self.destination), "manifest": proof.manifest(group)}));
         map.serialize_entry("experiment", &experiment)?;
         let accepted = finding
             .accepted

@@ -17,6 +17,7 @@ use crate::api::experiment::sanctioned::ApprovalPolicy;
 use crate::api::experiment::status::{
     CheckOutcome, ExperimentRunStatus, RunOutcome, RunPhase, TimelineEntry, WatchStatus,
 };
+use crate::base::advice::{Destination, advice, command};
 use crate::base::calendar::{format_duration, format_measured};
 use crate::base::object::escape_to_one_line;
 use crate::cli::inputs::lookup::{NamespacedName, elapsed, has_status, with_timeout};
@@ -46,6 +47,7 @@ const ABORT_OFFER: Duration = Duration::from_secs(5);
 pub(crate) struct RunFollower {
     runs: Api<ExperimentRun>,
     name: NamespacedName,
+    destination: Destination,
 }
 
 /// Reports an error during the wait. Uses the exit code of a run error, so that it cannot be
@@ -71,17 +73,23 @@ fn exit_code(outcome: Option<RunOutcome>) -> u8 {
 }
 
 /// Tells the user that the run continues unobserved, and how to stop it.
-pub(crate) fn warn_run_continues(run: &NamespacedName, state: &str) {
-    print_diagnostic(&format!(
-        "{run} {state}; the run continues: stop it with `firebreak stop {run}`, or check it with `firebreak status`"
-    ));
+pub(crate) fn warn_run_continues(run: &NamespacedName, state: &str, destination: &Destination) {
+    print_diagnostic(
+        &advice![
+            format!("{run} {state}; the run continues: stop it with "),
+            command!("firebreak stop {}", run),
+            ", or check it with ",
+            command!("firebreak status")
+        ]
+        .text(destination),
+    );
 }
 
 impl RunFollower {
     /// Creates a follower for the named run.
     #[must_use]
-    pub(crate) fn new(client: Client, name: NamespacedName) -> Self {
-        Self { runs: Api::namespaced(client, &name.namespace), name }
+    pub(crate) fn new(client: Client, name: NamespacedName, destination: Destination) -> Self {
+        Self { runs: Api::namespaced(client, &name.namespace), name, destination }
     }
 
     /// Prints events until the run finishes, the timeout expires, or the user interrupts.
@@ -116,7 +124,7 @@ impl RunFollower {
             .await?;
             writeln!(out, "{} is stopping", self.name)?;
         } else {
-            warn_run_continues(&self.name, &state);
+            warn_run_continues(&self.name, &state, &self.destination);
         }
         Ok(Outcome::Ended(code))
     }
@@ -137,7 +145,8 @@ impl RunFollower {
     async fn follow(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let bar = spinner();
         let plain = bar.is_hidden();
-        let mut printer = EventPrinter::default();
+        let mut printer =
+            EventPrinter { destination: self.destination.clone(), ..EventPrinter::default() };
         loop {
             let run = self.get_run().await?;
             let now = Timestamp::now();
@@ -158,9 +167,10 @@ impl RunFollower {
                 warn_run_continues(
                     &self.name,
                     "cannot be followed because writing the output failed",
+                    &self.destination,
                 );
             })?;
-            bar.set_message(progress_line(&run, now));
+            bar.set_message(progress_line(&run, now, &self.destination));
             tokio::time::sleep(POLL_INTERVAL).await;
         }
     }
@@ -206,6 +216,7 @@ fn spinner() -> ProgressBar {
 /// Prints each event of a run once.
 #[derive(Default)]
 struct EventPrinter {
+    destination: Destination,
     /// Time of the last event printed.
     printed_until: Option<Timestamp>,
     /// The states that have been printed, each with its phase. A probe that flaps goes through the same ones again and again.
@@ -235,7 +246,7 @@ impl EventPrinter {
             }
         }
         self.printed_until = status.timeline.last().map(|it| it.at.0).or(self.printed_until);
-        let observation = describe_observation(run, &status);
+        let observation = describe_observation(run, &status, &self.destination);
         // The steps of a drill differ only in their details.
         let state = if status.restore.is_some() {
             observation.clone()
@@ -286,12 +297,12 @@ fn timeline_with_durations<'s>(
 }
 
 /// Formats the progress of a run as one line, with control characters escaped.
-fn progress_line(run: &ExperimentRun, now: Timestamp) -> String {
+fn progress_line(run: &ExperimentRun, now: Timestamp, destination: &Destination) -> String {
     let status = run.status.clone().unwrap_or_default();
     let created = run.metadata.creation_timestamp.as_ref().map(|it| it.0);
     let since = status.since.map(|it| it.0).or(created).unwrap_or(now);
     let duration = format_measured(elapsed(since, now));
-    let observation = describe_observation(run, &status);
+    let observation = describe_observation(run, &status, destination);
     let colon = if observation.is_empty() { "" } else { ": " };
     escape_to_one_line(&format!(
         "{} for {duration}{colon}{observation}",
@@ -301,12 +312,16 @@ fn progress_line(run: &ExperimentRun, now: Timestamp) -> String {
 
 /// Describes the last observation of whatever the current phase waits for. Empty if the phase has
 /// nothing to observe.
-fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> String {
+fn describe_observation(
+    run: &ExperimentRun,
+    status: &ExperimentRunStatus,
+    destination: &Destination,
+) -> String {
     if let Some(waiting) = status.restore.as_ref().and_then(|it| it.waiting_for.as_ref()) {
         return waiting.clone();
     }
     match status.phase {
-        RunPhase::Pending => approval_hint(run),
+        RunPhase::Pending => approval_hint(run, destination),
         RunPhase::Preflight => describe_checks(run, status),
         RunPhase::BackingUp => {
             let name = status.backup.as_ref().and_then(|it| it.name.as_deref());
@@ -333,13 +348,13 @@ fn describe_observation(run: &ExperimentRun, status: &ExperimentRunStatus) -> St
 }
 
 /// Returns a hint if the run is waiting for approval, or else an empty string.
-fn approval_hint(run: &ExperimentRun) -> String {
+fn approval_hint(run: &ExperimentRun, destination: &Destination) -> String {
     let frozen = run.spec.frozen.as_ref();
     let required = frozen.is_some_and(|it| it.approval == ApprovalPolicy::Required);
     let is_asked = run.status.as_ref().and_then(approval_request).is_some();
     if is_asked || required && run.spec.approved_by.is_none() {
         let run = NamespacedName::from_object(run);
-        format!("waiting for approval: `firebreak approve {run}`")
+        advice!["waiting for approval: ", command!("firebreak approve {}", run)].text(destination)
     } else {
         String::new()
     }
@@ -439,17 +454,20 @@ mod tests {
     fn progress_line_shows_phase_and_pending_condition() {
         let approval = "waiting for approval: `firebreak approve db/drill-1`";
         assert_eq!(
-            progress_line(&run(&Value::Null), now()),
+            progress_line(&run(&Value::Null), now(), Destination::CURRENT),
             format!("Pending for 50s: {approval}")
         );
         for (phase, fields, line) in PROGRESS_CASES {
             let fields = serde_json::from_str(fields).unwrap();
-            assert_eq!(progress_line(&run_in_phase(phase, &fields), now()), line);
+            assert_eq!(
+                progress_line(&run_in_phase(phase, &fields), now(), Destination::CURRENT),
+                line
+            );
         }
         let mut checks = vec![check_status_json("Busy", "Good", "no operation in progress")];
         let line = |checks: &[Value]| {
             let run = run_in_phase("Preflight", &json!({"checks": checks}));
-            progress_line(&run, now())
+            progress_line(&run, now(), Destination::CURRENT)
         };
         let expected =
             "Preflight for 20s: all pre-flight checks passed; waiting for them to stay stable";

@@ -14,6 +14,7 @@ use kube::{Api, Client};
 use super::report::{Report, get_run, parse_report_path};
 use crate::api::experiment::run::ExperimentRunSpec;
 use crate::api::experiment::{ExperimentRun, SanctionedExperiment};
+use crate::base::advice::{advice, command};
 use crate::base::calendar::parse_own_duration;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::lookup::{
@@ -61,14 +62,20 @@ impl RunArgs {
         let result = self.live.try_with_client(async |client| {
             let run = self.create_run(&client).await?;
             let written = writeln!(out, "{run} created").and_then(|()| out.flush());
-            written.inspect_err(|_| follow::warn_run_continues(&run, "was created"))?;
+            written.inspect_err(|_| {
+                follow::warn_run_continues(&run, "was created", &self.live.destination())
+            })?;
             if !self.wait {
-                print_diagnostic(&format!(
-                    "note: the run may still be skipped; check it with `firebreak status {run}`"
-                ));
+                print_diagnostic(
+                    &advice![
+                        "note: the run may still be skipped; check it with ",
+                        command!("firebreak status {}", run)
+                    ]
+                    .text(&self.live.destination()),
+                );
                 return Ok(Outcome::Fine);
             }
-            let follower = RunFollower::new(client.clone(), run.clone());
+            let follower = RunFollower::new(client.clone(), run.clone(), self.live.destination());
             let outcome = follower.wait(self.timeout, out).await?;
             if !self.reports.is_empty() {
                 let report = Report::of_run(&get_run(&client, &run).await?, Timestamp::now())
@@ -118,9 +125,13 @@ impl RunArgs {
         let run_name = NamespacedName { namespace: experiment.namespace, name };
         match created {
             // Warn the user, because a retry could create a second run.
-            Err(error) if is_outcome_unknown(&error) => Err(error.context(format!(
-                "{run_name} may have been created despite the error; check with `firebreak status`"
-            ))),
+            Err(error) if is_outcome_unknown(&error) => Err(error.context(
+                advice![
+                    format!("{run_name} may have been created despite the error; check with "),
+                    command!("firebreak status")
+                ]
+                .text(&self.live.destination()),
+            )),
             created => created.map(|_| run_name),
         }
     }

@@ -10,6 +10,7 @@ use serde::Serialize;
 use super::notices::Notices;
 use super::paused::PausedRow;
 use super::table::targets;
+use crate::base::advice::{Advice, Destination};
 use crate::base::calendar::format_age;
 use crate::base::object::{Object, ObjectRef};
 use crate::chaos::{
@@ -78,13 +79,12 @@ struct BreachRow {
     message: String,
 }
 
-impl From<&Violation> for BreachRow {
-    fn from(it: &Violation) -> Self {
-        let parts = [it.message.as_str(), &it.remedy];
+impl BreachRow {
+    fn new(it: &Violation, destination: &Destination) -> Self {
         Self {
             policy: it.policy.clone(),
             reason: it.reason.name(),
-            message: parts.join("; ").trim_end_matches("; ").to_owned(),
+            message: Advice::from(&it.message).and(&it.remedy).sentence(destination),
         }
     }
 }
@@ -100,12 +100,12 @@ pub(super) struct ChaosOverview {
     pub(super) notices: Notices,
 }
 
-/// Returns the chaos that exists in `namespace` or targets it. The rest of the cluster is read only if
-/// any chaos is live. If the client reads only the namespace `team`, breaches are unknown.
+/// Returns the chaos that exists in `namespace` or targets it. If the client reads only the namespace `team`, breaches are unknown.
 pub(super) async fn fetch(
     client: &Client,
     namespace: Option<&str>,
     team: Option<&str>,
+    destination: &Destination,
 ) -> ChaosOverview {
     let chaos::ChaosListing { objects, mut errors } =
         chaos::list(&DynamicClient::new(client.clone())).await;
@@ -113,7 +113,14 @@ pub(super) async fn fetch(
     let partial = Inventory::from_objects(&objects, Origin::Recorded);
     let existing = ExistingChaos::find(objects.iter(), &partial);
     let dynamic = DynamicClient::new(client.clone());
-    let notices = Box::pin(Notices::fetch(&dynamic, &existing, namespace, &mut errors)).await;
+    let (mut notices, cluster) = tokio::join!(
+        Box::pin(Notices::fetch(&dynamic, &existing, namespace, &mut errors)),
+        Box::pin(read_cluster(client))
+    );
+    if let Ok((inventory, _)) = &cluster {
+        notices.find_outages(inventory, namespace, destination);
+    }
+
     let mut syncs = SyncNotes::default();
     let paused = existing
         .iter()
@@ -123,13 +130,14 @@ pub(super) async fn fetch(
             expected_end(chaos, None)
                 .is_none_or(|end| chaos.tool() != Some(Tool::ChaosMesh) || end > Timestamp::now())
         })
-        .filter_map(|chaos| PausedRow::of(chaos, &existing).inspect(|_| syncs.add(chaos)))
+        .filter_map(|chaos| {
+            PausedRow::of(chaos, &existing, destination).inspect(|_| syncs.add(chaos))
+        })
         .collect();
     if !existing.iter().any(|it| it.is_active) {
         let live = Vec::new();
         return ChaosOverview { live, paused, errors, syncs, notices };
     }
-    let cluster = read_cluster(client).await;
     let cluster = cluster
         .inspect_err(|error| errors.push(format!("targets and breaches are unknown: {error}")));
     let (inventory, policies) = cluster.map_or((partial, None), |it| (it.0, Some(it.1)));
@@ -138,6 +146,7 @@ pub(super) async fn fetch(
         &inventory,
         policies.as_ref().filter(|_| team.is_none()),
         Timestamp::now(),
+        destination,
     );
     rows.retain(|row| {
         let hits = |namespace| row.targets.iter().any(|it| it.split('/').next() == Some(namespace));
@@ -152,6 +161,7 @@ pub(crate) fn rows<'a>(
     inventory: &Inventory,
     policies: Option<&PolicySet>,
     now: Timestamp,
+    destination: &Destination,
 ) -> Vec<ChaosRow> {
     let existing = ExistingChaos::find(objects, inventory);
     let findings = policies.map(|policies| {
@@ -160,7 +170,7 @@ pub(crate) fn rows<'a>(
         breaches.map(|it| (it.object, it.violation)).chain(stalls).collect::<Vec<_>>()
     });
     let active = existing.iter().filter(|it| it.is_active);
-    active.map(|it| row(it, &existing, inventory, findings.as_deref())).collect()
+    active.map(|it| row(it, &existing, inventory, findings.as_deref(), destination)).collect()
 }
 
 impl ChaosRow {
@@ -204,6 +214,7 @@ fn row<'a>(
     existing: &ExistingChaos<'a>,
     inventory: &Inventory,
     findings: Option<&[(ObjectRef, Violation)]>,
+    destination: &Destination,
 ) -> ChaosRow {
     let object = it.object;
     let own = it.reference();
@@ -249,8 +260,12 @@ fn row<'a>(
         overdue_at: expected_end
             .and_then(|end| end.checked_add(grace(it, &candidates, inventory)).ok()),
         error: error.map(str::to_owned),
-        breaches: findings
-            .map(|all| all.iter().filter(|it| it.0 == *own).map(|it| (&it.1).into()).collect()),
+        breaches: findings.map(|all| {
+            all.iter()
+                .filter(|it| it.0 == *own)
+                .map(|it| BreachRow::new(&it.1, destination))
+                .collect()
+        }),
     }
 }
 

@@ -24,6 +24,7 @@ use crate::api::experiment::recovery::BoundsStatus;
 use crate::api::experiment::status::{RunOutcome, RunPhase};
 use crate::api::stop::EmergencyStop;
 use crate::api::stop::StoppedObject;
+use crate::base::advice::Destination;
 use crate::base::identity::{self, AUTHOR};
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::lookup::{
@@ -110,6 +111,8 @@ pub(crate) struct StatusReport {
     /// The phase of each open run as people read it, by its namespace and name.
     #[serde(skip)]
     phases: BTreeMap<(String, String), String>,
+    #[serde(skip)]
+    destination: Destination,
 }
 
 impl Default for StatusReport {
@@ -129,6 +132,7 @@ impl Default for StatusReport {
             searched: String::new(),
             stop_authors: BTreeMap::new(),
             phases: BTreeMap::new(),
+            destination: Destination::default(),
         }
     }
 }
@@ -317,11 +321,12 @@ impl StatusArgs {
     async fn fetch_chaos(&self, client: &Client) -> (ChaosOverview, WebhookState) {
         let namespace = self.selected();
         let dynamic = DynamicClient::new(client.clone());
+        let destination = self.live.destination();
         let (mut overview, webhook) = tokio::join!(
-            Box::pin(chaos::fetch(client, namespace, self.live.team())),
+            Box::pin(chaos::fetch(client, namespace, self.live.team(), &destination)),
             Box::pin(WebhookState::check(&dynamic))
         );
-        overview.notices.add_commands(&crate::cli::inputs::kubectl::ClusterFlags::of(&self.live));
+        overview.notices.add_commands(&destination);
         (overview, webhook)
     }
 
@@ -359,14 +364,15 @@ impl StatusArgs {
             let finished = it.phase == RunPhase::Closed;
             (finished, std::cmp::Reverse(it.created), it.name.clone())
         });
-        let flags = crate::cli::inputs::kubectl::ClusterFlags::of(&self.live);
+        let destination = self.live.destination();
         let mut emergency_stops: Vec<StopRow> = stops.iter().flatten().map(StopRow::from).collect();
         let objects = emergency_stops.iter_mut().flat_map(|stop| &mut stop.objects);
-        for command in objects.filter_map(|object| object.command.as_mut()) {
-            *command = flags.add_to(command);
+        for object in objects {
+            object.address(&destination);
         }
         Ok(StatusReport {
             unseen: stops.is_none().then_some(EMERGENCY_STOP_KIND).into_iter().collect(),
+            destination,
             emergency_stops,
             runs,
             stop_authors: stop_authors(stops.iter().flatten()),

@@ -9,7 +9,8 @@ use super::chaos::read_cluster;
 use crate::api::policy::EXEMPTION;
 use crate::api::policy::exemption::Override;
 use crate::api::stop::StoppedObject;
-use crate::cli::inputs::kubectl::ClusterFlags;
+use crate::base::advice::Destination;
+use crate::cli::report::outage::OutageReport;
 use crate::cli::terminal::style::Paint;
 use crate::cluster::k8s::chaos::stuck_pods;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
@@ -20,11 +21,13 @@ use crate::operators::BackupPlugin;
 use crate::run::supervise::existing::ExistingChaos;
 use crate::run::supervise::replacement::{delete_by_server_command, delete_command};
 use crate::run::supervise::sidecars::{FailedPods, entry_without_record};
-use crate::server::process::webhook_configurations::{RESTORE_COMMAND, are_lifted};
+use crate::server::process::webhook_configurations::{are_lifted, restore_command};
 
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Notices {
+    /// The databases that take no writes. `None` if they could not be read.
+    outages: Option<Vec<OutageReport>>,
     /// `None` if Exemptions cannot be listed.
     overrides: Option<Vec<Override>>,
     /// Pods that stay down although their fault has ended.
@@ -65,20 +68,51 @@ impl Notices {
             overrides,
             left_down,
             deletions_by_server: Vec::new(),
+            outages: None,
             webhooks_lifted: Box::pin(are_lifted(&client.client())).await,
         }
     }
 
-    /// Gives each pod the command that repairs it.
-    pub(super) fn add_commands(&mut self, flags: &ClusterFlags) {
-        for pod in &mut self.left_down {
-            pod.command = Some(flags.add_to(&delete_command(&pod.namespace, &pod.name, true)));
-            self.deletions_by_server
-                .push(flags.add_to(&delete_by_server_command(&pod.namespace, &pod.name)));
+    pub(super) fn find_outages(
+        &mut self,
+        inventory: &Inventory,
+        namespace: Option<&str>,
+        destination: &Destination,
+    ) {
+        let now = Timestamp::now();
+        let groups = inventory.groups().map(|(_, group)| group);
+        let shown = groups.filter(|group| namespace.is_none_or(|name| group.namespace == name));
+        self.outages = Some(
+            shown
+                .filter_map(|group| OutageReport::of(inventory, group, now, destination))
+                .collect(),
+        );
+    }
+
+    /// Says what is down, and after `before` what is back.
+    pub(super) fn render_outages(&self, before: Option<&Self>) -> String {
+        let earlier = before.map(|notices| &notices.outages);
+        if earlier == Some(&self.outages) {
+            return String::new();
+        }
+
+        match &self.outages {
+            None => "not checked: whether a database is down, because the databases could not be read\\n".to_owned(),
+            Some(outages) if outages.is_empty() && earlier.is_some() => "no database is known to be down\\n".to_owned(),
+            Some(outages) => outages.iter().map(OutageReport::text).collect(),
         }
     }
 
-    pub(super) fn render(&self) -> String {
+    /// Gives each pod the command that repairs it.
+    pub(super) fn add_commands(&mut self, destination: &Destination) {
+        for pod in &mut self.left_down {
+            pod.command = Some(delete_command(&pod.namespace, &pod.name, true).line(destination));
+            self.deletions_by_server
+                .push(delete_by_server_command(&pod.namespace, &pod.name).line(destination));
+        }
+    }
+
+    pub(super) fn render(&self, destination: &Destination) -> String {
         let mut text = String::new();
         if self.webhooks_lifted {
             let _ = writeln!(
@@ -86,11 +120,18 @@ impl Notices {
                 "{}",
                 Paint::failure("LIFTED: the API server calls none of firebreak's webhooks")
             );
-            let _ = writeln!(text, "  to put them back, an administrator runs: {RESTORE_COMMAND}");
+            let _ = writeln!(
+                text,
+                "  to put them back, an administrator runs: {}",
+                restore_command().line(destination)
+            );
         }
         for own in self.overrides.iter().flatten() {
             let _ = writeln!(text, "{}", Paint::failure(&format!("OVERRIDE {own}")));
-            let _ = writeln!(text, "  to end it: {}", own.end_command());
+            if let Some(step) = own.how_to_approve() {
+                let _ = writeln!(text, "  {}", step.sentence(destination));
+            }
+            let _ = writeln!(text, "  to end it: {}", own.end_command().line(destination));
         }
         for (index, StoppedObject { namespace, name, message, command, .. }) in
             self.left_down.iter().enumerate()

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::base::advice::Destination;
 use crate::cli::terminal::columns::{columns, qualified};
 use crate::run::state::STOP_REASON;
 use crate::run::supervise::existing::{ChaosObject, ExistingChaos};
@@ -22,7 +23,11 @@ pub(super) struct PausedRow {
 }
 
 impl PausedRow {
-    pub(super) fn of(chaos: &ChaosObject<'_>, existing: &ExistingChaos<'_>) -> Option<Self> {
+    pub(super) fn of(
+        chaos: &ChaosObject<'_>,
+        existing: &ExistingChaos<'_>,
+        destination: &Destination,
+    ) -> Option<Self> {
         let object = chaos.object;
         let own = chaos.reference();
         let row = Self {
@@ -32,7 +37,7 @@ impl PausedRow {
             name: own.name.clone(),
             by: object.annotation(STOPPED_BY)?.to_owned(),
             reason: object.annotation(STOP_REASON).unwrap_or_default().to_owned(),
-            command: restart_command(chaos, existing)?,
+            command: restart_command(chaos, existing)?.line(destination),
         };
         (!chaos.is_active && StopMethod::of(chaos).is_requested(object)).then_some(row)
     }

@@ -7,6 +7,7 @@ use serde_json::{Value, json};
 
 use super::chaos::{render, rows};
 use crate::api::stop::StopState;
+use crate::base::advice::Destination;
 use crate::base::object::Object;
 use crate::cli::terminal::output::TableFormat;
 use crate::cluster::k8s::review;
@@ -127,8 +128,13 @@ fn healthy_chaos_is_never_in_breach_or_overdue() {
     for scenario in HEALTHY {
         let mut was_live = false;
         for moment in moments(scenario) {
-            let rows =
-                rows(moment.objects.iter(), &moment.inventory(), Some(&policies), moment.time);
+            let rows = rows(
+                moment.objects.iter(),
+                &moment.inventory(),
+                Some(&policies),
+                moment.time,
+                Destination::CURRENT,
+            );
             let table = render(&rows, moment.time, TableFormat::Text);
             let has_alarm =
                 rows.iter().any(super::ChaosRow::has_breaches) || table.contains("overdue");

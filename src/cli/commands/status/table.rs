@@ -12,6 +12,7 @@ use super::{RunRow, StatusReport, StopRow, WebhookState, chaos, paused};
 use crate::api::experiment::recovery::BoundsStatus;
 use crate::api::experiment::status::RunPhase;
 use crate::api::stop::StopState;
+use crate::base::advice::{Destination, advice, command};
 use crate::base::calendar::format_age;
 use crate::base::object::escape_to_one_line;
 use crate::cli::commands::stop::progress::render_objects;
@@ -69,9 +70,10 @@ impl Table {
         report: &StatusReport,
         now: Timestamp,
     ) -> String {
-        let mut text = render_stop_changes(before, report);
+        let mut text = report.notices.render_outages(before.map(|before| &before.notices));
+        text += &render_stop_changes(before, report);
         if before.is_none_or(|before| before.notices != report.notices) {
-            text += &report.notices.render();
+            text += &report.notices.render(&report.destination);
         }
         text += &render_chaos(before, report, now, self.format);
         let unchanged = |row: &&RunRow| before.is_some_and(|before| before.runs.contains(row));
@@ -125,18 +127,31 @@ fn render_stop_changes(before: Option<&StatusReport>, report: &StatusReport) -> 
         }
     } else if report.emergency_stops.is_empty() && !is_same_webhook {
         if report.webhook == WebhookState::NotResponding {
-            let _ =
-                writeln!(text, "{}", Paint::failure(report.webhook.warning().unwrap_or_default()));
+            let _ = writeln!(
+                text,
+                "{}",
+                Paint::failure(
+                    &report.webhook.warning().unwrap_or_default().text(&report.destination)
+                )
+            );
         } else if before_webhook == Some(WebhookState::NotResponding) {
             let _ = writeln!(
                 text,
                 "{}",
-                report.webhook.warning().unwrap_or("firebreak's webhook responds again")
+                report
+                    .webhook
+                    .warning()
+                    .unwrap_or("firebreak's webhook responds again".into())
+                    .text(&report.destination)
             );
         }
     }
     for stop in report.emergency_stops.iter().filter(|stop| !unchanged(stop)) {
-        let _ = writeln!(text, "{}", Paint::failure(&describe_stop(stop, report.webhook)));
+        let _ = writeln!(
+            text,
+            "{}",
+            Paint::failure(&describe_stop(stop, report.webhook, &report.destination))
+        );
         if let Some(author) = report.stop_authors.get(&stop.name) {
             let _ = writeln!(text, "  created by {author}");
         }
@@ -191,15 +206,16 @@ fn render_chaos(
     text
 }
 
-fn describe_stop(stop: &StopRow, webhook: WebhookState) -> String {
+fn describe_stop(stop: &StopRow, webhook: WebhookState, destination: &Destination) -> String {
     let StopRow { name, reason, .. } = stop;
     let suffix = if reason.is_empty() { String::new() } else { format!(": {reason}") };
     let scope =
         if stop.everything { "new chaos is denied" } else { "new chaos in its scope is denied" };
-    let until = format!("until you run `firebreak resume --stop {name}`");
+    let until =
+        advice!["until you run ", command!("firebreak resume --stop {}", name)].text(destination);
     let effect = match webhook.warning() {
         None => format!("{scope} {until}"),
-        Some(warning) => format!("{warning}\n  it exists {until}"),
+        Some(warning) => format!("{}\n  it exists {until}", warning.text(destination)),
     };
     if awaits_recovery(stop) {
         let open = stop.stopping;

@@ -15,10 +15,10 @@ use tokio::time::{Instant, sleep};
 use super::StopArgs;
 use super::progress::{POLL_INTERVAL, Progress, Selection};
 use crate::api::stop::{EmergencyStop, EmergencyStopSpec, EmergencyStopStatus, ScopeSpec};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::identity::AUTHOR;
 use crate::base::object::Object;
 use crate::cli::commands::status::chaos::read_cluster;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::lookup::{
     NamespacedName, NotFound, explain_not_installed, has_status, with_timeout,
@@ -149,7 +149,7 @@ pub(in crate::cli::commands) async fn stop_all(
         (StopCause::of_user(user.as_deref(), reason), None)
     };
     let announce = |webhook| {
-        if is_stored { announcement(name, scope, webhook) } else { NOT_INSTALLED.to_owned() }
+        if is_stored { announcement(name, scope, webhook) } else { NOT_INSTALLED.into() }
     };
     let since = since.unwrap_or_else(Timestamp::now);
     let stopping = Stopping { selection, cause, since, reported };
@@ -170,7 +170,7 @@ impl Stopping {
     pub(in crate::cli::commands) async fn follow(
         &self,
         client: &DynamicClient,
-        announce: &dyn Fn(WebhookState) -> String,
+        announce: &dyn Fn(WebhookState) -> Advice,
         args: &StopArgs,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
@@ -184,7 +184,8 @@ impl Stopping {
         );
         progress.is_unguarded = webhook.warning().is_some();
         // Chaos must be stopped even if the output is closed.
-        let announced = writeln!(out, "{}", announce(webhook)).and_then(|()| out.flush());
+        let announcement = announce(webhook).text(&args.live.destination());
+        let announced = writeln!(out, "{announcement}").and_then(|()| out.flush());
         loop {
             let mut needs_server = false;
             if let Some(name) = &cause.stop {
@@ -200,7 +201,7 @@ impl Stopping {
         }
         announced?;
         progress.advise(client, *since).await;
-        let outcome = progress.report(&ClusterFlags::of(&args.live), out)?;
+        let outcome = progress.report(&args.live.destination(), out)?;
         if let Some(name) = &cause.stop
             && outcome == Outcome::Fine
             && webhook.warning().is_none()
@@ -224,17 +225,15 @@ async fn await_report(stops: &Api<EmergencyStop>, name: &str) {
     }
 }
 
-fn announcement(name: &str, scope: &Scope, webhook: WebhookState) -> String {
+fn announcement(name: &str, scope: &Scope, webhook: WebhookState) -> Advice {
     let (chaos, flag) = match scope {
-        Scope::All => ("new chaos", String::new()),
-        Scope::Namespace(_) | Scope::Database(_) => {
-            ("new chaos in its scope", format!(" --stop {name}"))
-        }
+        Scope::All => ("new chaos", None),
+        Scope::Namespace(_) | Scope::Database(_) => ("new chaos in its scope", Some(name)),
     };
-    let until = format!("until you run `firebreak resume{flag}`");
+    let until = advice!["until you run ", command!("firebreak resume").flag("--stop", flag)];
     match webhook.warning() {
-        None => format!("EmergencyStop {name} is in force: {chaos} is denied {until}"),
-        Some(warning) => format!("EmergencyStop {name} exists {until}, but {warning}"),
+        None => advice![format!("EmergencyStop {name} is in force: {chaos} is denied "), until],
+        Some(warning) => advice![format!("EmergencyStop {name} exists "), until, ", but ", warning],
     }
 }
 

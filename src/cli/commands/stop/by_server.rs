@@ -11,6 +11,7 @@ use tokio::time::{Instant, sleep};
 use super::all::SERVER_TIMEOUT;
 use super::progress::POLL_INTERVAL;
 use crate::api::stop::EmergencyStopStatus;
+use crate::base::advice::{Advice, Destination, advice, command};
 use crate::base::object::{Object, ObjectRef};
 use crate::cli::inputs::lookup::NamespacedName;
 use crate::cli::terminal::Outcome;
@@ -50,6 +51,7 @@ pub(in crate::cli::commands) async fn release(
 pub(in crate::cli::commands) async fn delete_pod(
     client: kube::Client,
     pod: &NamespacedName,
+    destination: &Destination,
     out: &mut dyn Write,
 ) -> anyhow::Result<Outcome> {
     let reference = named_ref("", "v1", "Pod", &pod.namespace, &pod.name);
@@ -57,9 +59,17 @@ pub(in crate::cli::commands) async fn delete_pod(
     match &result {
         Ok(()) => writeln!(
             out,
-            "the server has deleted pod {pod}; `firebreak databases` shows when it is back"
+            "{}",
+            advice![
+                format!("the server has deleted pod {pod}; "),
+                command!("firebreak databases"),
+                " shows when it is back"
+            ]
+            .text(destination)
         )?,
-        Err(cause) => print_diagnostic(&format!("pod {pod} was not deleted: {cause}")),
+        Err(cause) => print_diagnostic(
+            &advice![format!("pod {pod} was not deleted: "), cause].text(destination),
+        ),
     }
     Ok(Outcome::from_counts(usize::from(result.is_err()), 0))
 }
@@ -69,19 +79,21 @@ pub(in crate::cli::commands) async fn delete_pod(
 pub(in crate::cli::commands) async fn resume(
     client: &DynamicClient,
     object: &ObjectRef,
-) -> Option<Result<(), String>> {
+) -> Option<Result<(), Advice>> {
     let name = stop_name(&format!("resume-{}", Timestamp::now().as_second()), object);
     let reason = format!("not a stop, but a request to restart {object}");
     let request = request(client, &name, object, &reason, true).await?;
     let deadline = Instant::now() + RESUME_TIMEOUT;
-    let mut result = Err("firebreak's server has not responded; run `firebreak doctor`".to_owned());
+    let mut result =
+        Err(advice!["firebreak's server has not responded; run ", command!("firebreak doctor")]);
     while Instant::now() < deadline {
         sleep(POLL_INTERVAL).await;
         let stored = client.get(request.reference()).await.ok().flatten();
         let status: EmergencyStopStatus =
             stored.as_ref().map(stored_runs::status).unwrap_or_default();
         if status.complete.is_some() {
-            result = status.objects.first().map_or(Ok(()), |paused| Err(paused.message.clone()));
+            result =
+                status.objects.first().map_or(Ok(()), |paused| Err(paused.message.clone().into()));
             break;
         }
     }

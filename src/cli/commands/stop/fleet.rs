@@ -46,7 +46,10 @@ impl FleetCommand for StopArgs {
                 .map(|(cluster, _)| format!("{cluster} (chaos may still be live)")),
         );
         if !responses.results.is_empty() && (self.run.is_none() || !unconfirmed.is_empty()) {
-            writeln!(out, "`firebreak resume` needs the --context of its cluster, or --contexts")?;
+            writeln!(
+                out,
+                "to resume, give the command the --context of its cluster, or --contexts"
+            )?;
         }
         let all = responses.clusters.len();
         let found = responses.results.len();

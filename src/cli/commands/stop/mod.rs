@@ -69,7 +69,8 @@ impl StopArgs {
         let namespace = self.namespace.as_deref();
         if let Some(pod) = &self.delete_pod {
             let pod = NamespacedName::parse(pod, namespace, &client)?;
-            return Box::pin(by_server::delete_pod(client, &pod, out)).await;
+            return Box::pin(by_server::delete_pod(client, &pod, &self.live.destination(), out))
+                .await;
         }
         let scope = match (&self.run, &self.database) {
             (Some(target), _) => return Box::pin(self.stop_one(client, target, out)).await,

@@ -11,8 +11,8 @@ use tokio::time::{Instant, sleep};
 use super::all::Stopping;
 use super::progress::{POLL_INTERVAL, Progress, Selection};
 use super::{StopArgs, by_server};
+use crate::base::advice::{advice, command};
 use crate::base::object::ObjectRef;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::inputs::live_runs::whoami;
 use crate::cli::inputs::lookup::{NamespacedName, NotFound, has_status};
 use crate::cli::inputs::webhook_state::WebhookState;
@@ -154,9 +154,12 @@ pub(in crate::cli::commands) async fn stop_object(
     {
         let name = &stop.reference().name;
         let announce = |_| {
-            format!(
-                "you may not stop it yourself, so EmergencyStop {name} asks the server; it holds until you run `firebreak resume --stop {name}`, or resume the object"
-            )
+            advice![
+                format!("you may not stop it yourself, so EmergencyStop {name} asks the server; "),
+                "it holds until you run ",
+                command!("firebreak resume --stop {}", name),
+                ", or resume the object"
+            ]
         };
         let reported = stored_runs::status(&stop);
         let stopping = Stopping { selection, cause: StopCause::of_stop(&stop), since, reported };
@@ -171,7 +174,7 @@ pub(in crate::cli::commands) async fn stop_object(
     loop {
         if !progress.is_stopping() || started.elapsed() >= *timeout {
             progress.advise(&client, since).await;
-            return progress.report(&ClusterFlags::of(live), out);
+            return progress.report(&live.destination(), out);
         }
         sleep(POLL_INTERVAL).await;
         Box::pin(progress.advance(&client, &selection, &cause)).await;

@@ -8,9 +8,9 @@ use jiff::Timestamp;
 
 use crate::api::experiment::status::{RunPhase, UndoAction};
 use crate::api::stop::{EmergencyStopStatus, StopState, StoppedObject};
+use crate::base::advice::{Command, Destination};
 use crate::base::object::{Object, ObjectRef};
 use crate::cli::commands::status::chaos::read_cluster;
-use crate::cli::inputs::kubectl::ClusterFlags;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::columns::{columns, qualified};
 use crate::cli::terminal::sanitize::sanitize_text;
@@ -79,7 +79,7 @@ pub(super) struct Progress {
     listed: Vec<Object>,
     syncs: SyncNotes,
     /// Commands that have the server delete the advised pods.
-    deletions_by_server: Vec<String>,
+    deletions_by_server: Vec<Command>,
     /// Whether the webhook is known not to respond.
     pub(super) is_unguarded: bool,
 }
@@ -201,18 +201,13 @@ impl Progress {
     /// Prints the result. It is a failure if any chaos may be left.
     pub(in crate::cli::commands) fn report(
         mut self,
-        flags: &ClusterFlags,
+        destination: &Destination,
         out: &mut dyn Write,
     ) -> anyhow::Result<Outcome> {
-        for command in self
-            .objects
-            .iter_mut()
-            .filter_map(|object| object.command.as_mut())
-            .chain(&mut self.deletions_by_server)
-        {
-            *command = flags.add_to(command);
+        for object in &mut self.objects {
+            object.address(destination);
         }
-        write!(out, "{}", sanitize_text(&self.render()))?;
+        write!(out, "{}", sanitize_text(&self.render(destination)))?;
         Ok(Outcome::from_counts(self.remaining() + self.unlisted.len(), 0))
     }
 
@@ -221,16 +216,14 @@ impl Progress {
         objects.filter(|it| it.state != StopState::Stopped).count()
     }
 
-    fn render(&self) -> String {
+    fn render(&self, destination: &Destination) -> String {
         let mut lines = Vec::new();
         if !self.objects.is_empty() {
             lines.push(render_objects(&self.objects).trim_end().to_owned());
         }
-        lines.extend(
-            self.deletions_by_server
-                .iter()
-                .map(|command| format!("on-call can have the server delete the pod: {command}")),
-        );
+        lines.extend(self.deletions_by_server.iter().map(|command| {
+            format!("on-call can have the server delete the pod: {}", command.line(destination))
+        }));
         lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
         lines.extend(self.syncs.lines(!self.is_unguarded));
         let remaining = self.remaining();

@@ -119,8 +119,7 @@ impl PolicyTest {
             return false;
         };
         self.asked.iter().any(|asked| {
-            let verdict =
-                admit(Context::preview(inventory, policies), &asked.request, asked.now).verdict;
+            let verdict = admit(Context::preview(inventory, policies), &asked.request, asked.now);
             let mut faults =
                 verdict.assessment.iter().flat_map(|assessed| &assessed.experiment.faults);
             verdict.decision != Decision::Deny && faults.any(|fault| fault.pod_target().is_some())
@@ -143,8 +142,7 @@ impl PolicyTest {
                 Context::preview(inventory, policies),
                 &test_request.request,
                 test_request.now,
-            )
-            .verdict;
+            );
             coverage.record(&self.scene, test_request, &verdict);
             ActualVerdict::from(&verdict)
         });

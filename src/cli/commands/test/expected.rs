@@ -48,9 +48,7 @@ pub(crate) struct DiffLine {
 impl From<&Verdict> for ActualVerdict {
     fn from(verdict: &Verdict) -> Self {
         match verdict.passed {
-            Some(skip_reason) => {
-                Self { decision: "NotJudged", reasons: vec![skip_reason.to_owned()] }
-            }
+            Some(pass) => Self { decision: "NotJudged", reasons: vec![pass.reason.to_owned()] },
             None => Self {
                 decision: verdict.decision.name(),
                 reasons: verdict.violations.iter().map(format_violation).collect(),
@@ -62,7 +60,7 @@ impl From<&Verdict> for ActualVerdict {
 fn format_violation(violation: &Violation) -> String {
     let Violation { policy, limit, message, field, remedy, .. } = violation;
     let field = (!field.is_empty()).then(|| format!("at {field}"));
-    let remedy = Some(remedy.clone()).filter(|it| !it.is_empty());
+    let remedy = Some(remedy.plain()).filter(|it| !it.is_empty());
     let lifted = violation.exempted_by.as_ref();
     let lifted = lifted.map(|exemption| format!("lifted by Exemption {exemption}"));
     let hints: Vec<String> = [field, remedy, lifted].into_iter().flatten().collect();

@@ -21,7 +21,7 @@ fn find(snapshot: &Snapshot, params: &Params) -> Option<(Action, Value)> {
             name.split_once('/') == Some((&it.namespace, &it.name))
         };
         let found = snapshot.records.experiments.iter().find(|it| is_named(it.object.reference()));
-        found.map(|it| pages::experiment(it))
+        found.map(|it| pages::experiment(it, &snapshot.destination))
     };
     let run = || {
         let run = snapshot.records.run(&name)?;

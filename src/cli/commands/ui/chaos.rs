@@ -25,6 +25,7 @@ pub(super) fn rows(snapshot: &Snapshot) -> Vec<ChaosRow> {
         &view.inventory,
         can_judge.then_some(&*view.policies),
         snapshot.now,
+        &snapshot.destination,
     )
 }
 
@@ -88,7 +89,7 @@ pub(super) fn describe(
     };
     let method = StopMethod::of(chaos);
     if matches!(method, StopMethod::Manual { .. }) {
-        row["command"] = json!(method.command(chaos.reference()));
+        row["command"] = json!(method.command(chaos.reference()).line(&snapshot.destination));
     } else if existing.lineage(chaos).filter(|member| member.is_active).all(may_stop) {
         row["stopTarget"] = json!(stop_target(chaos.reference()));
     }

@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::chaos::{self, DatabaseChaos};
 use super::params::{PAGE_SIZE, Params};
+use super::restore;
 use super::source::{Snapshot, Source};
 use crate::api::experiment::status::RunOutcome;
 use crate::cli::commands::backups::default_rule;
@@ -16,11 +17,11 @@ use crate::cli::commands::databases::report::DatabaseReport;
 use crate::cli::commands::report::coverage::LastResult;
 use crate::cli::commands::risks::RisksReport;
 use crate::cli::commands::status::chaos::rows as chaos_rows;
+use crate::cli::report::outage::OutageReport;
 use crate::guard::policy::Enforcement;
 use crate::model::assessment::Start;
 use crate::model::assessment::{Assessment, Health, Loss};
 use crate::model::inventory::{Group, GroupId, Inventory, PodId, Writer};
-use crate::operators::DatabaseOperator;
 use crate::risk::Coverage;
 use crate::risk::{Reason, Severity};
 
@@ -51,7 +52,9 @@ pub(super) fn drawing(
     marks: Marks<'_>,
     now: Timestamp,
 ) -> Value {
-    let leaders = leaders(group);
+    // Once a primary is down, a failover may be under way, and it is only the probable one.
+    let fallen = Health::of(inventory, group).and_then(Health::fallen_primary);
+    let leaders: Vec<PodId> = leaders(group).iter().copied().chain(fallen).collect();
     let mut members = group.members.clone();
     members.sort_by_key(|id| {
         (!marks.worst.contains(id), !leaders.contains(id), inventory.pod(*id).healthy)
@@ -85,7 +88,8 @@ pub(super) fn is_degraded(group: &Group, inventory: &Inventory) -> bool {
 }
 
 /// Returns the databases that are degraded, and those with a backup problem, each with what is wrong.
-pub(super) fn troubles(inventory: &Inventory, now: Timestamp) -> [Vec<Value>; 2] {
+pub(super) fn troubles(snapshot: &Snapshot) -> [Vec<Value>; 2] {
+    let (inventory, now) = (&*snapshot.view.inventory, snapshot.now);
     let mut degraded = Vec::new();
     let mut unprotected = Vec::new();
     for (_, group) in all(inventory) {
@@ -93,18 +97,27 @@ pub(super) fn troubles(inventory: &Inventory, now: Timestamp) -> [Vec<Value>; 2]
             json!({"id": full_name(group), "namespace": &*group.namespace, "name": &*group.name,
                 "unit": &*group.unit, "title": title, "message": message})
         };
-        if let Some(health) = Health::of(inventory, group).filter(|health| health.needs_attention())
+        if let Some(outage) = OutageReport::of(inventory, group, now, &snapshot.destination) {
+            let mut trouble = describe("Not serving", &outage.summary);
+            trouble["isDown"] = true.into();
+            trouble["outage"] = json!(outage);
+            degraded.push(trouble);
+        } else if let Some(health) =
+            Health::of(inventory, group).filter(|health| health.needs_attention())
         {
-            let title = if health.is_serving() == Some(false) { "Not serving" } else { "Degraded" };
             let problem = health.problem().unwrap_or_else(|| health.describe_members());
-            degraded.push(describe(title, &problem));
+            degraded.push(describe("Degraded", &problem));
         }
-        let backups = Assessment::of_data(inventory, group, now)
-            .map(|database| DatabaseBackups::new(database, default_rule(), inventory));
+
+        let backups = Assessment::of_data(inventory, group, now).map(|database| {
+            DatabaseBackups::new(database, default_rule(), inventory, &snapshot.destination)
+        });
         if let Some(problem) = backups.as_ref().and_then(|backups| backups.problems.first()) {
             unprotected.push(describe(problem.finding, &problem.message));
         }
     }
+
+    degraded.sort_by_key(|trouble| trouble["isDown"] != true);
     [degraded, unprotected]
 }
 
@@ -130,7 +143,14 @@ type WorstRisks = BTreeMap<GroupId, (Severity, Reason)>;
 
 fn risks(snapshot: &Snapshot) -> RisksReport<'_> {
     let namespace = snapshot.team.as_deref().unwrap_or_default();
-    RisksReport::of(&snapshot.view.inventory, &snapshot.records, namespace, snapshot.now, &[])
+    RisksReport::of(
+        &snapshot.view.inventory,
+        &snapshot.records,
+        namespace,
+        snapshot.now,
+        &[],
+        &snapshot.destination,
+    )
 }
 
 /// Returns the first finding that the Risks page lists for each database.
@@ -147,6 +167,7 @@ fn worst_risks(report: &RisksReport<'_>) -> WorstRisks {
 /// The facts by which databases are filtered and sorted.
 struct Row<'s> {
     group: &'s Group,
+    is_down: bool,
     is_degraded: bool,
     /// Number of members that are missing or not ready.
     down: u32,
@@ -176,13 +197,15 @@ impl<'s> Row<'s> {
             runs.partition(|run| run.outcome == Some(RunOutcome::Passed));
         Self {
             group,
+            is_down: Health::of(inventory, group).is_some_and(Health::is_down),
             is_degraded: is_degraded(group, inventory),
             down: group.size.saturating_sub(healthy(group, inventory)),
             may_lose: Health::of(inventory, group).map_or(0, Health::spare_members),
             is_under_chaos,
             worst_risk: risks.get(&id).copied(),
-            backups: Assessment::of_data(inventory, group, snapshot.now)
-                .map(|database| DatabaseBackups::new(database, default_rule(), inventory)),
+            backups: Assessment::of_data(inventory, group, snapshot.now).map(|database| {
+                DatabaseBackups::new(database, default_rule(), inventory, &snapshot.destination)
+            }),
             results,
             passed: passed.len(),
             failed: failed.len(),
@@ -201,6 +224,7 @@ impl<'s> Row<'s> {
     fn severity(&self) -> impl Ord + use<> {
         let down = if self.is_degraded { self.down + 1 } else { 0 };
         (
+            self.is_down,
             down,
             self.is_under_chaos,
             Reverse(self.risk_rank()),
@@ -258,8 +282,13 @@ pub(super) fn table(snapshot: &Snapshot, params: &Params) -> Value {
     let inventory = &*snapshot.view.inventory;
     let history = snapshot.records.history();
     let coverage = Coverage::new(history.iter().map(|(run, _)| *run), inventory);
-    let live =
-        chaos_rows(snapshot.objects.iter().map(AsRef::as_ref), inventory, None, snapshot.now);
+    let live = chaos_rows(
+        snapshot.objects.iter().map(AsRef::as_ref),
+        inventory,
+        None,
+        snapshot.now,
+        &snapshot.destination,
+    );
     let under_chaos = chaos::by_database(&live, snapshot);
     let found = all(inventory).filter(|(_, group)| {
         let engine = group.database.as_ref().map_or("", |database| &database.engine);
@@ -317,19 +346,13 @@ fn deleted(snapshot: &Snapshot, params: &Params) -> Vec<Value> {
         .collect()
 }
 
-/// Returns the times that `firebreak restore` can reach, and how much of the span from the first one until now they are.
-fn reach(group: &Group, snapshot: &Snapshot) -> Option<Value> {
-    DatabaseOperator::of_database(group)?.drill.as_ref()?;
-    let database = Assessment::of(&snapshot.view.inventory, group, snapshot.now)?;
-    let reach = database.reach().ok().filter(|_| database.failed_drill().is_none())?;
-    // A broken archive ends at a time that only the server knows, and the page names that problem.
-    if reach.gap.is_some() {
-        return None;
-    }
-    let from = reach.from?;
-    let seconds = |until: Timestamp| until.duration_since(from).as_secs().max(1);
-    let percent = 100 * seconds(reach.until.unwrap_or(snapshot.now)) / seconds(snapshot.now);
-    Some(json!({"from": from, "until": reach.until, "percent": percent.clamp(1, 100)}))
+/// Returns the page on which the user chooses the time to restore a database to.
+pub(super) fn restore_page(snapshot: &Snapshot, params: &Params) -> Option<Value> {
+    let (_, group) = find(&snapshot.view.inventory, params.get("name"))?;
+    Some(json!({
+        "id": full_name(group), "name": format!("{}/{}", group.namespace, group.name),
+        "reach": restore::reach(group, snapshot, params.get("to")),
+    }))
 }
 
 pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Option<Value> {
@@ -351,7 +374,8 @@ pub(super) fn page(snapshot: &Snapshot, source: &Source, params: &Params) -> Opt
     });
     Some(json!({
         "risks": {"total": findings.len(), "rows": findings.iter().take(MAX_FINDINGS).collect::<Vec<_>>()},
-        "reach": reach(row.group, snapshot),
+        "reach": restore::reach(row.group, snapshot, ""),
+        "outage": OutageReport::of(inventory, row.group, snapshot.now, &snapshot.destination),
         "database": row.describe(snapshot), "hit": pods, "recent": recent.collect::<Vec<_>>(),
         "open": runs.into_iter().map(chaos::describe_run).collect::<Vec<_>>(),
         "chaos": params.page(&rows, PAGE_SIZE, |index| chaos::describe(&live[*index], &existing, snapshot, source)),

@@ -6,7 +6,7 @@ use super::databases::leaders;
 use super::params::{PAGE_SIZE, Params};
 use super::source::Snapshot;
 use crate::model::inventory::{Inventory, NodeId};
-use crate::risk::{Drains, Safety};
+use crate::risk::{DrainCheck, Drains, Safety};
 
 pub(super) fn page(snapshot: &Snapshot, params: &Params) -> Value {
     let inventory = &*snapshot.view.inventory;
@@ -17,14 +17,20 @@ pub(super) fn page(snapshot: &Snapshot, params: &Params) -> Value {
     }
     let is_complete = gaps.is_empty() && snapshot.problems.is_empty();
     let drains = Drains::new(inventory, &snapshot.view.policies, snapshot.now);
-    let nodes = inventory.nodes().filter(|(_, node)| params.finds(&[&node.name, &node.zone]));
-    let nodes: Vec<NodeId> = nodes.map(|(id, _)| id).collect();
-    let describe = |id: &NodeId| {
-        let node = inventory.node(*id);
-        let check = drains.may_drain(&[*id]);
+    let found = inventory.nodes().filter(|(_, node)| params.finds(&[&node.name, &node.zone]));
+    let mut nodes: Vec<(Safety, NodeId, DrainCheck)> = Vec::new();
+    for (id, _) in found {
+        let check = drains.may_drain(&[id]);
         let safety = check.safety(inventory);
-        let safety = if is_complete { safety } else { safety.min(Safety::Unknown) };
-        let obstacles = check.obstacles.iter().map(|obstacle| obstacle.message.clone());
+        nodes.push((if is_complete { safety } else { safety.min(Safety::Unknown) }, id, check));
+    }
+    // The nodes that hold a drain up come first.
+    nodes.sort_by_key(|(safety, ..)| *safety);
+
+    let describe = |(safety, id, check): &(Safety, NodeId, DrainCheck)| {
+        let node = inventory.node(*id);
+        let obstacles =
+            check.obstacles.iter().map(|obstacle| obstacle.message.sentence(&snapshot.destination));
         let outages = check.outages.iter().map(|outage| outage.describe(inventory));
         let down = check.down_already.iter().map(|name| format!("{name} is down already"));
         json!({

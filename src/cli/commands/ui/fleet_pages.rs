@@ -97,6 +97,7 @@ impl ClusterView<'_> {
             namespace,
             snapshot.now,
             &others,
+            &snapshot.destination,
         ))
     }
 

@@ -6,6 +6,7 @@
 #![allow(clippy::disallowed_methods, reason = "this module does I/O and reads the clock")]
 
 mod params;
+mod drafts;
 mod permissions;
 mod creators;
 mod enforcement;
@@ -14,6 +15,7 @@ mod source;
 mod clusters;
 mod calendar;
 mod chaos;
+mod restore;
 mod databases;
 mod drains;
 mod pages;
@@ -78,7 +80,8 @@ impl UiArgs {
                 world.join(", "),
                 self.now,
                 &PolicyOverride::read(&self.project_policies)?,
-            )?;
+            )?
+            .with_files(world.clone());
             return serve(async || Ok(source), self.port, out);
         }
         let source = async || Box::pin(Source::live(live, self.namespace.clone())).await;

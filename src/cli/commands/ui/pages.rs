@@ -11,6 +11,7 @@ use super::{calendar, chaos, databases};
 use crate::api::history::DenialRecord;
 use crate::api::policy::edition::with_edition_defaults;
 use crate::api::policy::{EXEMPTION, POLICY};
+use crate::base::advice::Destination;
 use crate::cli::commands::explain::remedy_of_denial;
 use crate::cli::commands::report::chart;
 use crate::cli::commands::report::period::{exemption, requests, totals};
@@ -41,13 +42,14 @@ pub(super) fn now(snapshot: &Snapshot, source: &Source, params: &Params) -> Valu
         .iter()
         .filter(|it| is_stopped(it) || approval_command(&it.object).is_some());
     let filter = DenialFilter { since: now.checked_sub(WEEK).ok(), ..DenialFilter::default() };
-    let [degraded, unprotected] = databases::troubles(&view.inventory, *now);
+    let [degraded, unprotected] = databases::troubles(snapshot);
     let troubles = || degraded.iter().chain(&unprotected);
     json!({
         "chaos": params.page(&rows, PAGE_SIZE, |row| chaos::describe(row, &existing, snapshot, source)),
         "breached": rows.iter().filter(|it| it.has_breaches()).count(),
+        "scheduled": rows.iter().filter(|row| row.is_scheduled()).count(),
         "open": open, "waiting": waiting,
-        "blocked": blocked.map(|it| experiment(it)).collect::<Vec<_>>(),
+        "blocked": blocked.map(|it| experiment(it, &snapshot.destination)).collect::<Vec<_>>(),
         "databases": databases::all(&view.inventory).count(),
         "degraded": degraded.len(), "backupProblems": unprotected.len(),
         "troubles": troubles().take(PROSE_PAGE_SIZE).collect::<Vec<_>>(),
@@ -61,7 +63,7 @@ fn is_stopped(it: &ExperimentRecord) -> bool {
     it.status.conditions.iter().any(|it| it.reason == STOPPED_AFTER_FAILURES)
 }
 
-pub(super) fn experiment(it: &ExperimentRecord) -> Value {
+pub(super) fn experiment(it: &ExperimentRecord, destination: &Destination) -> Value {
     let reference = it.object.reference();
     let spec = &it.object.value()["spec"];
     json!({
@@ -69,7 +71,7 @@ pub(super) fn experiment(it: &ExperimentRecord) -> Value {
         "target": it.compiled.as_ref().and_then(|it| it.spec.subject()),
         "fault": it.compiled.as_ref().and_then(|it| first_action(&it.spec)),
         "schedules": spec["schedules"], "suspended": spec["suspend"], "status": it.status,
-        "stopped": is_stopped(it), "approve": approval_command(&it.object),
+        "stopped": is_stopped(it), "approve": approval_command(&it.object).map(|command| command.line(destination)),
     })
 }
 
@@ -77,7 +79,7 @@ pub(super) fn experiments(snapshot: &Snapshot, params: &Params) -> Value {
     let mut all: Vec<_> = snapshot.records.experiments.iter().collect();
     all.retain(|it| params.finds(&[&it.object.reference().namespace, &it.object.reference().name]));
     all.sort_by_key(|it| it.object.reference());
-    json!({"list": params.page(&all, PAGE_SIZE, |it| experiment(it))})
+    json!({"list": params.page(&all, PAGE_SIZE, |it| experiment(it, &snapshot.destination))})
 }
 
 pub(super) fn runs(snapshot: &Snapshot, params: &Params) -> Value {
@@ -129,7 +131,7 @@ pub(super) fn denials(snapshot: &Snapshot, params: &Params) -> Value {
     });
     let known = || records.pages.iter().flat_map(|it| &it.denials);
     json!({
-        "list": params.page(&all, PROSE_PAGE_SIZE, |it| with_remedies(it)), "requests": requests(&all),
+        "list": params.page(&all, PROSE_PAGE_SIZE, |it| with_remedies(it, &snapshot.destination)), "requests": requests(&all),
         "dropped": dropped, "oldest": records.first_denial(),
         "namespaces": known().map(|it| &it.namespace).filter(|it| !it.is_empty()).collect::<BTreeSet<_>>(),
         "reasons": known().flat_map(|it| &it.reasons).collect::<BTreeSet<_>>(),
@@ -137,8 +139,15 @@ pub(super) fn denials(snapshot: &Snapshot, params: &Params) -> Value {
     })
 }
 
-/// A record keeps only the start of its message, so its remedies are those that `explain` has for its reasons.
-fn with_remedies(denial: &DenialRecord) -> Value {
+/// Adds the denial's own remedy. An Event has none, nor has a record whose remedy was too long to keep, so those get what
+/// `explain` says about their reasons.
+fn with_remedies(denial: &DenialRecord, destination: &Destination) -> Value {
+    let mut described = json!(denial);
+    if !denial.remedy.is_empty() {
+        described["advice"] = json!(denial.remedy.advice().pieces(destination));
+        return described;
+    }
+
     // A reason that is not built in is that of a CEL rule.
     let of_rule = || remedy_of_denial(Reason::RuleNotKept.name());
     let mut remedies: Vec<String> = Vec::new();
@@ -149,7 +158,6 @@ fn with_remedies(denial: &DenialRecord) -> Value {
             remedies.push(remedy);
         }
     }
-    let mut described = json!(denial);
     described["remedies"] = json!(remedies);
     described
 }

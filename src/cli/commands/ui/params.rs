@@ -26,6 +26,10 @@ impl Params {
         self.0.get(key).map_or("", String::as_str)
     }
 
+    pub(super) fn set(&mut self, key: &str, value: String) {
+        self.0.insert(key.to_owned(), value);
+    }
+
     pub(super) fn has(&self, key: &str) -> bool {
         self.0.contains_key(key)
     }

@@ -33,6 +33,8 @@ pub(super) struct Reply {
     pub(super) content_type: &'static str,
     /// Set for a download.
     pub(super) file_name: Option<&'static str>,
+    /// Set for a redirection.
+    pub(super) location: Option<String>,
     pub(super) body: String,
 }
 
@@ -42,7 +44,7 @@ impl Reply {
             Ok(body) => (status, content_type, body),
             Err(error) => (StatusCode::INTERNAL_SERVER_ERROR, TEXT, format!("{error:#}\n")),
         };
-        Self { status, content_type, file_name: None, body }
+        Self { status, content_type, file_name: None, location: None, body }
     }
 }
 
@@ -124,8 +126,8 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
         }
         ("drains", false) => Some(drains::page(snapshot, params)),
         ("policies", false) => Some(pages::policies(snapshot, params)),
-        ("what-if", _) => Some(what_if::chaos(snapshot, params)),
-        ("what-if-policy", _) => Some(what_if::policy(snapshot, params, &source.examples)),
+        ("what-if" | "what-if-policy", _) => return route_editor(request, source, snapshot),
+        ("restore", false) => databases::restore_page(snapshot, params),
         ("confirm", false) => actions::confirm(snapshot, params),
         ("result", true) => source.access().and_then(|it| actions::execute(snapshot, params, it)),
         (_, false) => fleet_pages::page(console, Some(index), name, params),
@@ -134,16 +136,56 @@ fn route_cluster(request: PageRequest<'_>, index: usize) -> Reply {
     render_page(request, name, page, cluster_header(source, snapshot))
 }
 
+/// Shows a page of What if with the text that was last typed at its address.
+fn route_editor(request: PageRequest<'_>, source: &Source, snapshot: &Snapshot) -> Reply {
+    let PageRequest { path, is_post, params, .. } = request;
+    let query =
+        if is_post { Params::parse(params.get("address").as_bytes()) } else { params.clone() };
+    let address = format!("{path}{}", query.to_query());
+
+    let typed = if is_post {
+        let typed = what_if::with_fix_applied(snapshot, params);
+        source.drafts.save(&address, typed.clone());
+        typed
+    } else {
+        source.drafts.find(&address).unwrap_or_else(|| params.clone())
+    };
+
+    // A button has sent the whole page. If the browser stayed on that request, Back would offer to send it again.
+    if is_post && (params.has("judge") || params.has("fix")) {
+        let redirection = Reply::new(StatusCode::SEE_OTHER, TEXT, Ok(String::new()));
+        return Reply { location: Some(address), ..redirection };
+    }
+
+    let mut page = match path {
+        "what-if" => what_if::chaos(snapshot, &typed),
+        _ => what_if::policy(snapshot, &typed, &source.examples),
+    };
+    page["address"] = query.to_query().trim_start_matches('?').into();
+    render_page(
+        PageRequest { params: &typed, ..request },
+        path,
+        Some(page),
+        cluster_header(source, snapshot),
+    )
+}
+
 /// Returns the data of the header and the alerts on the pages of one cluster.
 fn cluster_header(source: &Source, snapshot: &Snapshot) -> Value {
     let enforcement = source.enforcement(snapshot);
     let webhook = enforcement["webhook"]["state"].as_str().unwrap_or("NotVerified");
+
+    let mut stops: Vec<StopRow> = snapshot.stops.iter().map(StopRow::from).collect();
+    for object in stops.iter_mut().flat_map(|stop| &mut stop.objects) {
+        object.address(&snapshot.destination);
+    }
+
     json!({
         "now": snapshot.now, "source": source.name, "example": !source.examples.is_empty(),
         "live": source.access().is_some(), "stopAuthors": stop_authors(snapshot.stops.iter()),
         "stopTimes": stop_times(snapshot), "overrides": snapshot.view.policies.overrides(&snapshot.view.inventory, snapshot.now),
         "problems": snapshot.problems, "denialsKnown": !snapshot.records.lacks_denials(),
-        "stops": snapshot.stops.iter().map(StopRow::from).collect::<Vec<_>>(),
+        "stops": stops, "destination": snapshot.destination,
         "enforcement": enforcement, "webhook": source.access().is_some().then_some(webhook),
         "team": snapshot.team, "allowed": source.allowed_actions(),
     })
@@ -185,6 +227,7 @@ fn report(snapshot: &Snapshot, params: &Params) -> Option<Report> {
         ));
     }
     Some(Report::of_period(&Period {
+        destination: &snapshot.destination,
         since: params.since(snapshot.now)?,
         until: snapshot.now,
         namespace: snapshot.team.as_deref().unwrap_or_default(),

@@ -104,11 +104,13 @@ fn is_same(given: &str, secret: &str) -> bool {
 
 async fn handle(State(console): State<Arc<Console>>, request: Request) -> Response {
     let mut response = match respond(console, request).await {
-        Ok(Reply { status, content_type, file_name, body }) => {
+        Ok(Reply { status, content_type, file_name, location, body }) => {
             let disposition = file_name.map(|it| {
                 [(header::CONTENT_DISPOSITION, format!("attachment; filename=\"{it}\""))]
             });
-            (status, [(header::CONTENT_TYPE, content_type)], disposition, body).into_response()
+            let location = location.map(|address| [(header::LOCATION, address)]);
+            (status, [(header::CONTENT_TYPE, content_type)], disposition, location, body)
+                .into_response()
         }
         Err((status, message)) => (status, format!("{message}\n")).into_response(),
     };

@@ -10,6 +10,7 @@ use serde_json::Value;
 use tokio::sync::watch::{Receiver, channel};
 
 use super::creators::{Creators, spec_manager};
+use super::drafts::Drafts;
 use super::enforcement::{self, DataGuardCheck, WebhookCheck};
 use super::permissions::Permissions;
 use super::problem::{Problem, ProblemKind};
@@ -18,6 +19,7 @@ use crate::api::history::HistoryPageSpec;
 use crate::api::policy::{GROUP, POLICY};
 use crate::api::stop::EmergencyStop;
 use crate::api::stop::EmergencyStopSpec;
+use crate::base::advice::Destination;
 use crate::base::object::{Object, ObjectRef};
 use crate::cli::inputs::cluster::split_policies;
 use crate::cli::inputs::live::LiveClusterArgs;
@@ -59,6 +61,8 @@ pub(crate) struct Source {
     pub(super) name: String,
     /// Chaos objects that stand for what users submit. Only the demo has any.
     pub(super) examples: Vec<Object>,
+    pub(super) drafts: Drafts,
+    destination: Destination,
     data: Data,
     team: Option<Team>,
     parser: Mutex<RecordParser>,
@@ -123,6 +127,8 @@ enum Data {
 /// Everything that one page is rendered from.
 pub(super) struct Snapshot {
     pub(super) now: Timestamp,
+    /// The cluster that the commands on the page are for.
+    pub(super) destination: Destination,
     /// The namespace, if only one is read.
     pub(super) team: Option<String>,
     pub(super) view: View,
@@ -192,7 +198,9 @@ impl Source {
             webhook,
             permissions,
         };
-        Ok(Self { team, ..Self::new(name, data) })
+        // A page outlives the current context, so its commands always name one.
+        let destination = access.with_context_name().destination();
+        Ok(Self { team, destination, ..Self::new(name, data) })
     }
 
     /// Loads a world, with the policies that `check` would use in it.
@@ -222,7 +230,20 @@ impl Source {
     }
 
     fn new(name: String, data: Data) -> Self {
-        Self { name, examples: Vec::new(), data, team: None, parser: Mutex::default() }
+        Self {
+            name,
+            examples: Vec::new(),
+            drafts: Drafts::default(),
+            destination: Destination::default(),
+            data,
+            team: None,
+            parser: Mutex::default(),
+        }
+    }
+
+    /// Has the commands on its pages read these files.
+    pub(super) fn with_files(self, worlds: Vec<String>) -> Self {
+        Self { destination: Destination { worlds, ..Destination::default() }, ..self }
     }
 
     /// Marks the source as the demo's.
@@ -342,6 +363,7 @@ impl Source {
             Data::World { .. } => None,
         };
         Snapshot {
+            destination: self.destination.clone(),
             data_guard,
             now,
             view,

@@ -13,7 +13,7 @@ enum Targets {
     Primary,
     /// One member that is not known to be the primary.
     Replica,
-    /// The members in the zone that has the most.
+    /// The members in the zone that has the most. Of several, that is the zone of the primary.
     Zone,
 }
 
@@ -95,7 +95,12 @@ impl StartingPoint {
                 let mut placed: Vec<_> = members.filter(|id| !zone(id).is_empty()).collect();
                 placed.sort_by_key(zone);
                 let zones = placed.chunk_by(|a, b| zone(a) == zone(b));
-                zones.max_by_key(|members| members.len()).unwrap_or_default().to_vec()
+                let has_primary =
+                    |members: &[PodId]| members.iter().any(|id| leaders(group).contains(id));
+                zones
+                    .max_by_key(|members| (members.len(), has_primary(members)))
+                    .unwrap_or_default()
+                    .to_vec()
             }
         }
     }

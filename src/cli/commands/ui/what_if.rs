@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::databases::{self, Marks, drawing};
@@ -22,9 +21,9 @@ use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::{ManifestReader, ManifestSet};
 use crate::cli::inputs::policies::is_policy_kind;
 use crate::cli::inputs::policy_files::PolicyFiles;
-use crate::cli::report::{CheckResult, NotJudged, build_check_result};
+use crate::cli::report::{CheckResult, Passes, build_check_result};
 use crate::cli::terminal::yaml_text::to_yaml;
-use crate::guard::judge::{self, Verdict, partition_owned, without_status};
+use crate::guard::judge::{self, PassKind, Verdict, partition_owned, without_status};
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Group, Inventory, PodId};
 
@@ -46,7 +45,7 @@ fn judge(snapshot: &Snapshot, object: &Object, user: &str) -> Verdict {
         alongside: &own.filter(|object: &&Object| is_policy_kind(object)).collect::<Vec<_>>(),
         ..Context::preview(&view.inventory, &view.policies)
     };
-    admit(context, &request, snapshot.now).verdict
+    admit(context, &request, snapshot.now)
 }
 
 /// Returns the page for a chaos object. Without one, it shows a starting point for a database.
@@ -70,15 +69,11 @@ pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
             chosen = Some(start.name);
         }
     }
-    if params.has("fix") {
-        text = fixed(snapshot, &text, user).unwrap_or(text);
-    }
     let mut page = match read(&text) {
         Err(error) => json!({"error": format!("{error:#}")}),
         Ok(set) => {
             let shown = set.manifests.iter().take(MAX_OBJECTS);
-            let results = shown
-                .map(|it| describe(&judge(snapshot, &it.object, user), inventory, snapshot.now));
+            let results = shown.map(|it| describe(&judge(snapshot, &it.object, user), snapshot));
             json!({"results": results.collect::<Vec<_>>(), "objects": set.manifests.len()})
         }
     };
@@ -89,6 +84,17 @@ pub(super) fn chaos(snapshot: &Snapshot, params: &Params) -> Value {
     page
 }
 
+/// Returns a form with the suggestion applied to its object, if the user has asked for that.
+pub(super) fn with_fix_applied(snapshot: &Snapshot, params: &Params) -> Params {
+    let mut form = params.clone();
+    if params.has("fix")
+        && let Some(text) = fixed(snapshot, params.get("object"), params.get("user").trim())
+    {
+        form.set("object", text);
+    }
+    form
+}
+
 /// Applies the suggestion for the only object in `text`.
 fn fixed(snapshot: &Snapshot, text: &str, user: &str) -> Option<String> {
     let [only] = <[_; 1]>::try_from(read(text).ok()?.manifests).ok()?;
@@ -96,7 +102,8 @@ fn fixed(snapshot: &Snapshot, text: &str, user: &str) -> Option<String> {
     to_yaml(&judge::apply(&only.object, &suggestion.changes)?).ok()
 }
 
-fn describe(verdict: &Verdict, inventory: &Inventory, now: Timestamp) -> Value {
+fn describe(verdict: &Verdict, snapshot: &Snapshot) -> Value {
+    let (inventory, now) = (&*snapshot.view.inventory, snapshot.now);
     let blast = verdict.assessment.as_ref().map(|it| &it.blast);
     let mut impacts: Vec<_> =
         blast.iter().flat_map(|it| it.impacts.iter().map(move |impact| (it, impact))).collect();
@@ -109,12 +116,19 @@ fn describe(verdict: &Verdict, inventory: &Inventory, now: Timestamp) -> Value {
         json!({"drawing": drawing(inventory.group(impact.group), inventory, marks, now), "hits": impact.hits,
             "remaining": impact.remaining, "primary": impact.primary, "quorumKept": impact.quorum_kept})
     });
-    let mut check =
-        build_check_result(SourceLocation::without_line(""), verdict, inventory.assumed());
+    let mut check = build_check_result(
+        SourceLocation::without_line(""),
+        verdict,
+        inventory.assumed(),
+        &snapshot.destination,
+    );
     let violations = take_violations(&mut check);
+    let is_open = verdict.gap.is_some()
+        || verdict.passed.is_some_and(|pass| pass.kind == PassKind::NotChecked);
     json!({
         "check": check, "violations": violations,
-        "notJudged": verdict.passed, "wouldBeDenied": verdict.would_be_denied(),
+        "pass": verdict.passed.map(|pass| pass.to_string()),
+        "isOpen": is_open, "wouldBeDenied": verdict.would_be_denied(),
         "impacts": drawings.collect::<Vec<_>>(), "moreImpacts": impacts.len().saturating_sub(MAX_DRAWINGS),
     })
 }
@@ -202,7 +216,7 @@ fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value
         subjects: subjects.collect(),
         inventory: inventory.clone(),
         now: snapshot.now,
-        not_judged: NotJudged::new(),
+        passes: Passes::default(),
         skipped: Vec::new(),
         failures: Vec::new(),
     };
@@ -211,7 +225,7 @@ fn compare(snapshot: &Snapshot, after: &PolicySet, examples: &[Object]) -> Value
     pairs.retain(|it| it.change() != VerdictChange::Same);
     pairs.sort_by_key(VerdictPair::change);
     let changes = pairs.iter().map(|it| {
-        let [before, after] = [&it.before, &it.after].map(|verdict| build_check_result(it.source.clone(), verdict, false));
+        let [before, after] = [&it.before, &it.after].map(|verdict| build_check_result(it.source.clone(), verdict, false, &snapshot.destination));
         json!({"name": it.source.file, "change": format!("{:?}", it.change()), "before": before, "after": after})
     });
     let is_protected = |set: &PolicySet, group: &Group| {

@@ -12,6 +12,7 @@ use super::{Stop, Undeleter};
 use crate::api::history::HistoryPageSpec;
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume, objects};
 use crate::api::history::deletion::DeletionRecord;
+use crate::base::advice::{AdvisedError, Command, advice, command};
 use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cli::terminal::columns::short_list;
@@ -67,7 +68,7 @@ impl Undeleter<'_, '_> {
             ),
             None if exists => bail!("{namespace}/{name} exists, and no earlier database of this name is on record"),
             None => Box::pin(self.record_from_volumes()).await?.ok_or_else(|| {
-                anyhow!("no deletion of {namespace}/{name} is on record, and no volume has had a claim of that name; `firebreak backups --deleted` lists all")
+                anyhow!(AdvisedError(advice![format!("no deletion of {namespace}/{name} is on record, and no volume has had a claim of that name; "), command!("firebreak backups --deleted"), " lists all"]))
             }),
         }
     }
@@ -142,7 +143,7 @@ impl Undeleter<'_, '_> {
                     .then(|| "with the data of an earlier one that was brought back".to_owned()),
             ];
             lines.push(facts.into_iter().flatten().collect::<Vec<_>>().join(", ") + ":");
-            lines.push(self.command(&record.uid, ""));
+            lines.push(self.command(&record.uid, Command::default()));
         }
         Stop(lines)
     }

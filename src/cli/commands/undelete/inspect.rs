@@ -8,7 +8,7 @@ use super::wait::Goal;
 use super::{Stop, Undeleter};
 use crate::admit::database_record::pod_settings;
 use crate::api::history::database_record::DatabaseRecord;
-use crate::base::shell::shell_quote;
+use crate::base::advice::command;
 use crate::cli::terminal::columns::columns;
 use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, claim_ref};
 use crate::cluster::k8s::dynamic::named_ref;
@@ -114,7 +114,7 @@ impl Undeleter<'_, '_> {
         }
         self.say(&format!("\n{}", columns(&rows)))?;
         let (newest, member) = found.first().context("no member has all of its volumes left")?;
-        let command = self.command(&record.uid, &format!(" --primary {}", shell_quote(member)));
+        let command = self.command(&record.uid, command!("--primary {}", member));
         let primaries = found
             .iter()
             .filter(|(own, _)| own.was_primary && own.timeline == newest.timeline)

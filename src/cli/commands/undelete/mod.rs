@@ -26,9 +26,9 @@ use std::time::Duration;
 use anyhow::anyhow;
 use clap::{Args, ValueEnum};
 
+use crate::base::advice::{Command, command};
 use crate::base::calendar::parse_own_duration;
 use crate::base::object::{Object, ObjectRef};
-use crate::base::shell::shell_quote;
 use crate::cli::commands::backups::BackupsArgs;
 use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::manifest::ManifestReader;
@@ -134,10 +134,6 @@ impl Undeleter<'_, '_> {
         Ok(())
     }
 
-    fn kubectl(&self, arguments: &str) -> String {
-        format!("  kubectl{} {}", self.session.flags, arguments.trim_start_matches("kubectl "))
-    }
-
     fn is_agreed(&self) -> anyhow::Result<bool> {
         if self.args.dry_run {
             return Ok(false);
@@ -153,17 +149,15 @@ impl Undeleter<'_, '_> {
     }
 
     /// Returns this command for one deletion, with further options.
-    fn command(&self, uid: &str, options: &str) -> String {
+    fn command(&self, uid: &str, options: Command) -> String {
         let (namespace, name) = &self.args.database;
-        let choice =
-            if uid.is_empty() { String::new() } else { format!(" --uid {}", shell_quote(uid)) };
-        let mode = if self.args.dry_run && options.is_empty() { " --dry-run" } else { "" };
-        let manifest = self.args.manifest.as_deref().map(shell_quote);
-        let manifest = manifest.map(|path| format!(" --manifest {path}")).unwrap_or_default();
-        format!(
-            "  firebreak undelete {namespace}/{name}{choice}{manifest}{options}{mode}{}",
-            self.session.flags
-        )
+        let is_dry_run = self.args.dry_run && options == Command::default();
+        let again = command!("firebreak undelete {}/{}", namespace, name)
+            .flag("--uid", (!uid.is_empty()).then_some(uid))
+            .flag("--manifest", &self.args.manifest)
+            .append(options)
+            .switch("--dry-run", is_dry_run);
+        self.session.line(&again)
     }
 
     /// Returns `None` also for a kind that firebreak cannot address.

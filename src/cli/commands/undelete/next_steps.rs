@@ -2,25 +2,28 @@
 
 use super::plan::{Plan, Starter, gets_new_archive, went_with_it};
 use super::{Source, Undeleter};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::gitops::Deployer;
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 use crate::cli::inputs::session::numbered;
 use crate::cluster::k8s::dynamic::{Consistency, kind_ref};
 use crate::guard::deletion::helm_rollback;
 use crate::model::assessment::{Start, split_ordinal};
 use crate::model::inventory::{EngineFacts, Need};
 use crate::operators::{DatabaseOperator, Undelete};
-use crate::run::supervise::stop::kubectl_name;
 
 /// A release whose `helm uninstall` was denied cannot be installed or upgraded, but its history still has its Secrets.
-fn rollback_step(plan: &Plan<'_>) -> Option<String> {
+fn rollback_step(plan: &Plan<'_>) -> Option<Advice> {
     let Starter::Helm(release) = &plan.starter else { return None };
     let namespace = &plan.record.namespace;
-    Some(format!(
-        "If `helm history {} --namespace {namespace}` still shows the release, roll it back in place of creating its Secrets and installing it:\n  {}",
-        shell_quote(release),
-        helm_rollback(release, namespace)
+    let history = command!("helm history {} --namespace {}", release, namespace);
+    Some(Advice::run(
+        advice![
+            "If ",
+            history,
+            " still shows the release, roll it back in place of creating its Secrets and installing it:"
+        ],
+        helm_rollback(release, namespace),
     ))
 }
 
@@ -38,7 +41,7 @@ impl Undeleter<'_, '_> {
             }
             format!("{} is back.", record.reference())
         } else {
-            steps.extend(rollback_step(plan));
+            steps.extend(rollback_step(plan).map(|step| self.session.text(&step)));
             if !plan.missing.is_empty() {
                 let names: Vec<String> = plan.missing.iter().map(Need::to_string).collect();
                 let unless = if matches!(plan.starter, Starter::Sync(_)) {
@@ -66,17 +69,25 @@ impl Undeleter<'_, '_> {
             }
         }
         steps.push(if record.backup.is_some() {
-            format!("Check your data, and that `firebreak backups {name}` shows a new backup.")
+            advice![
+                "Check your data, and that ",
+                command!("firebreak backups {}", name),
+                " shows a new backup."
+            ]
+            .text(&self.session.destination)
         } else {
-            format!("Check your data. No backup of it is known, and `firebreak risks {name}` says how to get one.")
+            advice![
+                "Check your data. No backup of it is known, and ",
+                command!("firebreak risks {}", name),
+                " says how to get one."
+            ]
+            .text(&self.session.destination)
         });
         if record.backup.is_some() && plan.resource().is_some_and(gets_new_archive) {
-            steps.push(format!(
-                "Its backups go to a new path, so `firebreak restore` reaches no time before that new backup. The earlier backups stay where `firebreak backups --deleted {name}` says."
-            ));
+            steps.push(advice!["Its backups go to a new path, so a restore reaches no time before that new backup. The earlier backups stay where ", command!("firebreak backups --deleted {}", name), " says."].text(&self.session.destination));
         }
         if plan.spare > 0 {
-            steps.push(format!("Once you are sure, `firebreak backups --volumes {name}` says how to free its other volumes. It does not list those that you retain yourself."));
+            steps.push(advice!["Once you are sure, ", command!("firebreak backups --volumes {}", name), " says how to free its other volumes. It does not list those that you retain yourself."].text(&self.session.destination));
         }
         format!("\n{heading} Left to do:\n{}", numbered(&steps))
     }
@@ -111,10 +122,8 @@ impl Undeleter<'_, '_> {
                 listed.iter().flatten().filter(|own| own.controller().is_none() && reads_login(own))
             {
                 lines.push(
-                    self.kubectl(&format!(
-                        "rollout restart {}",
-                        kubectl_name(workload.reference())
-                    )),
+                    self.session
+                        .line(&command!("kubectl rollout restart").object(workload.reference())),
                 );
             }
         }
@@ -163,9 +172,9 @@ impl Undeleter<'_, '_> {
                 "{cause}. Make sure that the one with the newest data leads{primary}, because the others take its data."
             );
             if !plan.has_rule {
-                let member = record.primary.as_deref().map_or("MEMBER".to_owned(), shell_quote);
+                let member = record.primary.as_deref().unwrap_or("MEMBER");
                 step.push_str(" To start from that one alone:\n");
-                step.push_str(&self.command(&record.uid, &format!(" --primary {member}")));
+                step.push_str(&self.command(&record.uid, command!("--primary {}", member)));
             }
             steps.push(step);
         }
@@ -180,17 +189,14 @@ impl Undeleter<'_, '_> {
             let [_, resume] = deployer.pause_and_resume();
             return Some(format!(
                 "Make sure that it is in Git again. If you have paused {deployer}, then resume it:\n{}",
-                self.kubectl(&resume)
+                self.session.line(&resume)
             ));
         }
         match &plan.starter {
             Starter::Helm(release) => {
                 let chart = resource.as_ref().and_then(|own| own.label("helm.sh/chart")).unwrap_or("that it had");
-                Some(format!(
-                    "Install the release again, with the chart {chart} and its old values:\n  helm upgrade --install {} CHART --namespace {} --values VALUES",
-                    shell_quote(release),
-                    record.namespace
-                ))
+                let install = command!("helm upgrade --install {} CHART --namespace {} --values VALUES", release, record.namespace);
+                Some(format!("Install the release again, with the chart {chart} and its old values:\n{}", self.session.line(&install)))
             }
             Starter::User | Starter::UserWithValues => {
                 let owner = record.operated_by.clone().unwrap_or_else(|| format!("{} {}", record.kind, record.name));

@@ -10,11 +10,11 @@ use super::plan::{Plan, Starter};
 use super::wait::is_going;
 use super::{Source, Stop, Undeleter};
 use crate::api::history::database_record::DatabaseRecord;
+use crate::base::advice::{advice, command};
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 use crate::cluster::k8s::database_records::{claim_ref, namespace_ref};
 use crate::cluster::k8s::dynamic::with_timeout;
-use crate::guard::deletion::{saved_file, saved_file_name};
+use crate::guard::deletion::saved_file_name;
 use crate::model::inventory::{EngineFacts, Need, Purpose};
 use crate::operators::DatabaseOperator;
 use crate::run::restore::portable::is_setting;
@@ -61,9 +61,8 @@ impl Undeleter<'_, '_> {
         let mut lines = vec![
             "If you saved them as the denial of the deletion said, this creates them again. Ignore AlreadyExists for those that have stayed:"
                 .to_owned(),
-            self.kubectl(&format!(
-                "create -f {}",
-                saved_file(&record.namespace, &record.database, &record.uid)
+            self.session.line(&command!("kubectl create -f {}",
+                saved_file_name(&record.namespace, &record.database, &record.uid)
             )),
             "Otherwise take them from Git or from your store of secrets. firebreak keeps no copy."
                 .to_owned(),
@@ -157,10 +156,7 @@ impl Undeleter<'_, '_> {
             }
         }
         if plan.source == Source::Backup && plan.left_out.iter().any(|field| is_setting(field)) {
-            lines.push(format!(
-                "Some of its settings are not in the record. Add --manifest PATH, with a manifest that has them. Or add them to the output of `firebreak backups --deleted {}/{}`, and apply that.",
-                record.namespace, record.database
-            ));
+            lines.push(advice!["Some of its settings are not in the record. Add --manifest PATH, with a manifest that has them. Or add them to the output of ", command!("firebreak backups --deleted {}/{}", record.namespace, record.database), ", and apply that."].text(&self.session.destination));
         }
         let claims = self.claims_in_the_way(plan).await?;
         if !claims.is_empty() {
@@ -201,9 +197,9 @@ impl Undeleter<'_, '_> {
         if plan.missing.is_empty() {
             lines.push("To keep the old one, if you saved it as the denial of the deletion said, run this first. Ignore AlreadyExists for the objects that have stayed:".to_owned());
             lines.extend(self.how_to_get_the_namespace(record).await?);
-            lines.push(self.kubectl(&format!(
-                "create -f {}",
-                saved_file(&record.namespace, &record.database, &record.uid)
+            lines.push(self.session.line(&command!(
+                "kubectl create -f {}",
+                saved_file_name(&record.namespace, &record.database, &record.uid)
             )));
         }
         Ok(lines)
@@ -213,13 +209,16 @@ impl Undeleter<'_, '_> {
         &self,
         record: &DatabaseRecord,
     ) -> anyhow::Result<Vec<String>> {
-        let name = shell_quote(&record.namespace);
-        let create = self.kubectl(&format!("create namespace {name}"));
+        let name = &record.namespace;
+        let create = self.session.line(&command!("kubectl create namespace {}", name));
         Ok(match self.get(&namespace_ref(&record.namespace)).await? {
             None => vec![create],
             Some(old) if old.is_terminating() => {
                 vec![
-                    self.kubectl(&format!("wait --for=delete namespace/{name} --timeout=30m")),
+                    self.session.line(&command!(
+                        "kubectl wait --for=delete namespace/{} --timeout=30m",
+                        name
+                    )),
                     create,
                 ]
             }

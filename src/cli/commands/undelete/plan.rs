@@ -9,9 +9,9 @@ use super::remains::{Remaining, Remains, as_first};
 use super::{Source, Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, RemovedObject, objects};
 use crate::backup::record::Record;
+use crate::base::advice::command;
 use crate::base::gitops::Deployer;
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 use crate::cli::terminal::columns::short_list;
 use crate::model::assessment::{Start, age_of};
 use crate::model::inventory::backups::attest::LAST_BACKUP;
@@ -193,13 +193,11 @@ impl Undeleter<'_, '_> {
         )];
         if super::inspect::can_inspect(record) {
             lines.push("To find out which has the newest data, run this, which mounts the volumes read-only:".to_owned());
-            lines.push(self.command(&record.uid, " --inspect"));
+            lines.push(self.command(&record.uid, command!("--inspect")));
         } else {
             lines.push("Find the member with the newest data, as by the last position in the log on each volume, and run its command:".to_owned());
             for member in remains.whole_members() {
-                lines.push(
-                    self.command(&record.uid, &format!(" --primary {}", shell_quote(member))),
-                );
+                lines.push(self.command(&record.uid, command!("--primary {}", member)));
             }
         }
         if !missing.is_empty() {
@@ -221,7 +219,7 @@ impl Undeleter<'_, '_> {
         if backup.manifests.is_empty() {
             bail!(Stop(vec![
                 "firebreak cannot restore this kind of backup by itself. This prints its place and its settings:".to_owned(),
-                format!("  firebreak backups --deleted {}/{}", record.namespace, record.database),
+                self.session.line(&command!("firebreak backups --deleted {}/{}", record.namespace, record.database)),
             ]));
         }
         let created =

@@ -9,16 +9,15 @@ use super::steps::is_ready;
 use super::wait::is_going;
 use super::{Stop, Undeleter};
 use crate::api::history::database_record::{DatabaseRecord, objects};
+use crate::base::advice::{Command, command};
 use crate::base::gitops::{Deployer, FIELD_MANAGER};
 use crate::base::object::Object;
-use crate::base::shell::shell_quote;
 use crate::cluster::k8s::database_records::claim_ref;
 use crate::cluster::k8s::dynamic::Consistency;
 use crate::guard::deletion::confirmation::CONFIRM;
 use crate::model::inventory::UNDELETED_FROM;
 use crate::operators::StartRule;
 use crate::run::restore::fields::items;
-use crate::run::supervise::stop::kubectl_name;
 
 /// What has the name of the deleted database, if that is no obstacle.
 pub(super) enum Successor<'r> {
@@ -98,7 +97,7 @@ impl Undeleter<'_, '_> {
             let [pause, _] = deployer.pause_and_resume();
             lines.extend([
                 format!("Pause {deployer}, or it creates the database again:"),
-                self.kubectl(&pause),
+                self.session.line(&pause),
             ]);
         }
         lines.push(
@@ -139,9 +138,9 @@ impl Undeleter<'_, '_> {
             format!(
                 "{reference} exists again, and has its old volumes. If it does not become ready, these say why:"
             ),
-            self.kubectl(&format!("describe {}", kubectl_name(reference))),
-            self.kubectl(&format!(
-                "get events --namespace {} --field-selector type=Warning",
+            self.session.line(&command!("kubectl describe").object(reference)),
+            self.session.line(&command!(
+                "kubectl get events --namespace {} --field-selector type=Warning",
                 reference.namespace
             )),
         ])
@@ -156,10 +155,12 @@ impl Undeleter<'_, '_> {
     ) -> Vec<String> {
         let mut lines = Vec::new();
         for volume in claims.iter().filter_map(volume_name) {
-            let retain = r#"'{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'"#;
-            lines.push(
-                self.kubectl(&format!("patch pv {} --type merge -p {retain}", shell_quote(volume))),
-            );
+            let retain = r#"{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}"#;
+            lines.push(self.session.line(&command!(
+                "kubectl patch pv {} --type merge -p {}",
+                volume,
+                retain
+            )));
         }
         let mut deleted: Vec<Object> = present.into_iter().cloned().collect();
         if present.is_some() {
@@ -171,20 +172,20 @@ impl Undeleter<'_, '_> {
         deleted.extend(claims.iter().filter(|claim| !is_owned_by(claim, present)).cloned());
         let confirmation = format!("{CONFIRM}={}", record.database);
         for object in &deleted {
-            let name = kubectl_name(object.reference());
+            let name = Command::default().object(object.reference());
             // An old confirmation may have lapsed, and writing the same one again does not renew it.
             if object.annotation(CONFIRM).is_some() {
-                lines.push(self.kubectl(&format!("annotate {name} {CONFIRM}-")));
+                lines.push(self.session.line(
+                    &command!("kubectl annotate").append(name.clone()).arg(format!("{CONFIRM}-")),
+                ));
             }
-            lines.push(self.kubectl(&format!(
-                "annotate --overwrite --field-manager={FIELD_MANAGER} {name} {}",
-                shell_quote(&confirmation)
-            )));
-            lines.push(self.kubectl(&format!("delete {name}")));
+            let annotate =
+                command!("kubectl annotate --overwrite --field-manager={}", FIELD_MANAGER);
+            lines.push(self.session.line(&annotate.append(name.clone()).arg(&confirmation)));
+            lines.push(self.session.line(&command!("kubectl delete").append(name)));
         }
-        let primary =
-            self.args.primary.as_ref().map(|member| format!(" --primary {}", shell_quote(member)));
-        lines.extend(["Then:".to_owned(), self.command(&record.uid, &primary.unwrap_or_default())]);
+        let primary = Command::default().flag("--primary", &self.args.primary);
+        lines.extend(["Then:".to_owned(), self.command(&record.uid, primary)]);
         lines
     }
 }

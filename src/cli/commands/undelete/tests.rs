@@ -254,7 +254,7 @@ fn compare(
     let losses = deletion::losses(&request, &view.inventory);
     let [loss] = losses.as_slice() else { return None };
     let verdict = deletion::judge(&view.inventory, &view.policies, &request, NOW).unwrap();
-    let warns = |text: &str| verdict.warnings.iter().any(|warning| warning.contains(text));
+    let warns = |text: &str| verdict.warnings.iter().any(|warning| warning.plain().contains(text));
     let is_promised = warns("brings it back");
     let context = format!("{} of a {}:\n{}", deleted.reference(), record.engine, verdict.explain());
     if loss.event.is_none() {

@@ -7,6 +7,7 @@ use super::choose::volume_by_name;
 use super::{Stop, Undeleter};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::database_record::{DatabaseRecord, RecordedVolume};
+use crate::base::advice::command;
 use crate::base::object::Object;
 use crate::cluster::k8s::database_records::volume_ref;
 use crate::cluster::k8s::dynamic::Consistency;
@@ -75,9 +76,9 @@ impl Undeleter<'_, '_> {
             if same.len() > 1 {
                 bail!(Stop(vec![
                     format!("Several volumes have had the claim {}, and no record says which has the data. This shows their ages:", volume.claim),
-                    self.kubectl(&format!("get persistentvolumes {}", same.join(" "))),
+                    self.session.line(&command!("kubectl get persistentvolumes").args(same)),
                     "Set aside each that you do not want, which keeps its data, and run this again:".to_owned(),
-                    self.kubectl(r#"patch persistentvolume VOLUME --patch '{"spec":{"claimRef":{"name":"set-aside"}}}'"#),
+                    self.session.line(&command!("kubectl patch persistentvolume VOLUME --patch {}", r#"{"spec":{"claimRef":{"name":"set-aside"}}}"#)),
                 ]));
             }
         }

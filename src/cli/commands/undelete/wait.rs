@@ -7,10 +7,10 @@ use tokio::time::{Instant, sleep};
 
 use super::{Stop, Undeleter};
 use crate::api::history::database_record::DatabaseRecord;
+use crate::base::advice::command;
 use crate::base::calendar::format_duration;
 use crate::base::object::{Object, ObjectRef};
 use crate::run::restore::fields::items;
-use crate::run::supervise::stop::kubectl_name;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// A wait that is shorter is not worth a line.
@@ -83,7 +83,7 @@ impl Undeleter<'_, '_> {
             if started.elapsed() >= self.args.timeout {
                 bail!(Stop(vec![
                     format!("Still {waiting} after {limit}. See why, and run this again:"),
-                    self.kubectl(&format!("describe {}", kubectl_name(object))),
+                    self.session.line(&command!("kubectl describe").object(object)),
                 ]));
             }
             if started.elapsed() > SILENT_WAIT {

@@ -12,8 +12,10 @@ use indicatif::{ProgressBar, ProgressStyle};
 
 use super::responses::{ClusterState, ClusterStatus, Responses};
 use super::{Fleet, FleetCommand};
+use crate::base::advice::Destination;
 use crate::base::calendar::format_duration;
 use crate::base::object::escape_to_one_line;
+use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::lookup::NoResponse;
 use crate::cli::terminal::sanitize::{print_diagnostic, redirect_diagnostics};
 
@@ -42,6 +44,7 @@ pub(crate) struct Calls<T> {
 
 struct Call<T> {
     status: ClusterStatus,
+    destination: Destination,
     value: Option<T>,
     has_output: bool,
     is_finished: bool,
@@ -116,8 +119,9 @@ impl Fleet {
                 drop(sender.send((index, Event::Finished(Err(error)))));
             }
         }
-        let clusters = self.clusters.iter().map(|(name, _)| Call {
+        let clusters = self.clusters.iter().map(|(name, access)| Call {
             status: ClusterStatus::new(name),
+            destination: access.as_ref().map(LiveClusterArgs::destination).unwrap_or_default(),
             value: None,
             has_output: false,
             is_finished: false,
@@ -148,7 +152,7 @@ impl<T> Calls<T> {
             match event {
                 Event::Diagnostic(text) => call.status.warn(text),
                 Event::Output(text) => output.push((index, text)),
-                Event::Finished(Err(error)) => call.status.fail(&error),
+                Event::Finished(Err(error)) => call.status.fail(&error, &call.destination),
                 Event::Finished(Ok(value)) => {
                     (call.value, call.status.state) = (Some(value), ClusterState::Answered);
                     finished.push(index);

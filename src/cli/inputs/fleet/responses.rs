@@ -2,9 +2,11 @@
 
 use serde::Serialize;
 
+use crate::base::advice::Destination;
 use crate::base::object::escape_to_one_line;
 use crate::cli::inputs::lookup::{NoResponse, NotFound, has_status, quotes_refusal};
 use crate::cli::terminal::Outcome;
+use crate::cli::terminal::error_text;
 use crate::cli::terminal::sanitize::print_diagnostic;
 
 pub(crate) struct Responses<T> {
@@ -51,8 +53,8 @@ impl ClusterStatus {
         }
     }
 
-    pub(super) fn fail(&mut self, error: &anyhow::Error) {
-        let message = format!("{error:#}");
+    pub(super) fn fail(&mut self, error: &anyhow::Error, destination: &Destination) {
+        let message = error_text(error, destination);
         self.state = if error.is::<NotFound>() {
             ClusterState::NotFound
         } else if has_status(error, &[401, 403]) || quotes_refusal(&message) {

@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::chart::{Chart, is_chart};
 use super::kustomization::Kustomization;
 use super::unrendered::Problem;
-use crate::base::shell::shell_quote;
+use crate::base::advice::shell_quote;
 
 const RENDER_IT: &str = "render it with --enable-helm, and pipe the output to `firebreak check -`";
 

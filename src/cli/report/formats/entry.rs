@@ -4,14 +4,15 @@ use std::fmt::Write as _;
 
 use super::location::{FileLocation, RepoRoot};
 use super::unique;
+use crate::base::advice::{Command, Destination};
 use crate::base::object::escape_invisible;
 use crate::base::object::escape_to_one_line;
 use crate::base::yaml::{Position, Positions};
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::backup_defaults::UnprotectedDatabase;
-use crate::guard::judge::EXEMPT_IN_CLUSTER;
 use crate::guard::judge::{Decision, Verdict};
+use crate::guard::judge::{Pass, PassKind, exempt_in_cluster};
 use crate::guard::policy::{Enforcement, Violation};
 
 /// Result for one object or one unreadable input.
@@ -41,6 +42,8 @@ pub(crate) enum EntryStatus {
     Unread,
     /// Skipped without being judged. Holds the reason.
     LeftAside(String),
+    /// No policy was asked about the object.
+    Passed(Pass),
 }
 
 /// Severity of a finding, ordered from lowest to highest. Reports list the highest first.
@@ -81,7 +84,8 @@ impl EntryStatus {
         match self {
             Self::Fine(label) | Self::Wrong(label) => label,
             Self::Unread => "unreadable",
-            Self::LeftAside(_) => "not judged",
+            Self::LeftAside(_) => PassKind::NotChecked.label(),
+            Self::Passed(pass) => pass.kind.label(),
         }
     }
 }
@@ -132,6 +136,7 @@ impl ReportEntry {
         source: &SourceLocation,
         positions: Option<&Positions>,
         verdict: &Verdict,
+        destination: &Destination,
     ) -> Self {
         // For a recorded AdmissionReview, field paths are relative to the object inside it.
         let positions = positions.map(|it| it.below("request.object").unwrap_or(it));
@@ -141,18 +146,21 @@ impl ReportEntry {
             repo.locate(&source.file, field_positions.map_or(start, |it| it.locate(field)))
         };
         let violations = verdict.violations.iter();
-        let status = match (verdict.passed, verdict.decision) {
-            (Some(reason), _) => EntryStatus::LeftAside(reason.to_owned()),
-            (None, Decision::Allow) => EntryStatus::Fine("allowed"),
-            (None, Decision::Warn) => EntryStatus::Fine("allowed, with warnings"),
-            (None, Decision::Deny) => EntryStatus::Wrong("denied"),
+        let status = match (verdict.decision, verdict.passed, &verdict.gap) {
+            (Decision::Deny, ..) => EntryStatus::Wrong("denied"),
+            (_, Some(pass), _) => EntryStatus::Passed(pass),
+            (_, None, Some(gap)) => EntryStatus::Fine(gap.label()),
+            (Decision::Allow, None, None) => EntryStatus::Fine("allowed"),
+            (Decision::Warn, None, None) => EntryStatus::Fine("allowed, with warnings"),
         };
         Self {
             place: locate(""),
             name: escape_invisible(&verdict.subject.to_string()),
-            text: verdict_text(verdict, EXEMPT_IN_CLUSTER),
+            text: verdict_text(verdict, &exempt_in_cluster(), destination),
             ending: status,
-            findings: violations.map(|it| Finding::from_violation(it, locate(&it.field))).collect(),
+            findings: violations
+                .map(|it| Finding::from_violation(it, locate(&it.field), destination))
+                .collect(),
         }
     }
 
@@ -215,12 +223,17 @@ impl Finding {
         }
     }
 
-    fn from_violation(violation: &Violation, location: FileLocation) -> Self {
+    fn from_violation(
+        violation: &Violation,
+        location: FileLocation,
+        destination: &Destination,
+    ) -> Self {
         let Violation { field, remedy, .. } = violation;
+        let remedy = remedy.text(destination);
         let mut message = violation.message.clone();
         let advice = match (field.is_empty(), remedy.is_empty()) {
             (true, true) => String::new(),
-            (true, false) => remedy.clone(),
+            (true, false) => remedy,
             (false, true) => format!("at {field}"),
             (false, false) => format!("at {field}; {remedy}"),
         };
@@ -247,12 +260,16 @@ impl Finding {
 }
 
 /// Renders a verdict as for a terminal, without colors. Empty if the object was not judged.
-pub(crate) fn verdict_text(verdict: &Verdict, exempt: &str) -> String {
+pub(crate) fn verdict_text(
+    verdict: &Verdict,
+    exempt: &Command,
+    destination: &Destination,
+) -> String {
     if verdict.passed.is_some() {
         return String::new();
     }
-    let mut text = verdict.explain_with(exempt);
-    for warning in verdict.short_warnings() {
+    let mut text = verdict.explain_with(exempt, destination);
+    for warning in verdict.short_warnings(destination) {
         let _ = write!(text, "\n  warning: {warning}");
     }
     escape_invisible(text.trim_end())

@@ -36,7 +36,7 @@ fn counts(entries: &[ReportEntry]) -> String {
         entries.len(),
         count(|it| matches!(it, EntryStatus::Wrong(_))),
         count(|it| *it == EntryStatus::Unread),
-        count(|it| matches!(it, EntryStatus::LeftAside(_))),
+        count(|it| matches!(it, EntryStatus::LeftAside(_) | EntryStatus::Passed(_))),
     )
 }
 
@@ -61,6 +61,10 @@ fn test_case(entry: &ReportEntry, file: &str) -> String {
         }
         EntryStatus::LeftAside(reason) => {
             format!("<skipped message=\"{}\"/>{}", escape_attribute(reason), system_out(&text))
+        }
+        EntryStatus::Passed(pass) => {
+            let reason = escape_attribute(&pass.to_string());
+            format!("<skipped message=\"{reason}\"/>{}", system_out(&text))
         }
         EntryStatus::Fine(_) => system_out(&text),
     };

@@ -123,7 +123,7 @@ fn details(entry: &ReportEntry) -> String {
         name => code(name),
     };
     let title = match &entry.ending {
-        EntryStatus::LeftAside(_) => title,
+        EntryStatus::LeftAside(_) | EntryStatus::Passed(_) => title,
         EntryStatus::Fine(_) | EntryStatus::Wrong(_) | EntryStatus::Unread => {
             format!("{title} is {}", entry.ending.label())
         }

@@ -50,7 +50,7 @@ pub fn verdict_response(uid: String, verdict: &Verdict) -> ReviewResponse {
         uid,
         allowed: !denied,
         status: denied.then(|| denial_status(verdict)),
-        warnings: truncate_warnings(&verdict.warnings),
+        warnings: truncate_warnings(&verdict.warning_lines()),
         audit_annotations: verdict_annotations(verdict),
         ..AdmissionResponse::default()
     })

@@ -289,6 +289,8 @@ families! {
     BackupProblem => "firebreak_database_backup_problem", MetricKind::ByLeader,
         ["namespace", "database", "problem", "accepted"],
         "1 for each problem that firebreak backups reports: Missing, Unusable, Stale, Archive, Unscheduled, DrillFailed, Stuck or Unknown. A database without a backup has New instead of Missing for its first 26 hours. Stale allows for a schedule that is less frequent than daily.";
+    DatabaseClaim => "firebreak_database_claim", MetricKind::ByLeader, ["namespace", "database", "persistentvolumeclaim"],
+        "1 for each PersistentVolumeClaim with the data or the log of a database. It joins the kubelet's volume metrics to the databases.";
     ReleasedVolume => "firebreak_released_volume", MetricKind::ByLeader, ["namespace", "claim", "volume", "old"],
         "1 for each volume that firebreak keeps, and whose claim is gone. old is true after 7 days.";
     RegionIsolated => "firebreak_region_isolated", MetricKind::ByLeader, ["namespace", "database", "region"],

@@ -33,7 +33,7 @@ pub(crate) fn trace_verdict(
         vec![
             ("decision", verdict.decision.name().to_owned()),
             ("reasons", reasons.collect::<Vec<_>>().join(",")),
-            ("passed", verdict.passed.unwrap_or_default().to_owned()),
+            ("passed", verdict.passed.map_or("", |pass| pass.reason).to_owned()),
         ]
     };
     trace_review("validate", traced, elapsed, attributes)

@@ -74,6 +74,7 @@ macro_rules! reasons {
 }
 
 reasons! {
+    NotServing, Critical, "The database takes no writes now.", Members;
     NodeLossStallsWrites, Low, "The loss of one node stalls writes until a timeout.", Members;
     NodeLossTakesLastStandby, Medium, "The loss of one node takes the last standby.", Members;
     NodeLossBlocksWrites, Critical, "The loss of one node leaves too few standbys to confirm writes.", Members;
@@ -106,6 +107,11 @@ reasons! {
     SyncReplacesPassword, Medium, "A sync gives its Secret a new password, and the server keeps the old one.", Other;
     ReportsUnhealthy, Medium, "The operator reports a problem that the pods do not show.", Members;
     MembersDown, High, "Some members are missing or unhealthy now.", Members;
+    MemberOutOfMemory, High, "A member was killed for lack of memory.", Other;
+    MemberKeepsRestarting, Medium, "A member keeps restarting.", Other;
+    WalExceedsVolume, High, "A setting lets the WAL outgrow its volume.", Other;
+    SlotFillsVolume, High, "A standby is down, and its replication slot keeps WAL without a limit.", Other;
+    CertificateExpiring, High, "A certificate of the database is near its end.", Other;
     MemberUnschedulable, High, "No node would take a member again after a restart.", Other;
     MembersShareVolume, Critical, "Several members keep their data in one volume.", Other;
     NoCopyOutsideRegion, Medium, "All members, and all replica clusters that were read, are in one region.", Members;

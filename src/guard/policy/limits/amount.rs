@@ -66,7 +66,7 @@ fn min_healthy_violation(
         let missing = minimum - healthy;
         let remedy =
             format!("retry when at least {minimum} pods are healthy ({missing} more than now)");
-        return Violation { remedy, ..violation };
+        return Violation { remedy: remedy.into(), ..violation };
     }
     with_remedy(context, reached, spare, impact.size, minimum, violation)
 }
@@ -83,7 +83,7 @@ fn with_remedy(
 ) -> Violation {
     match context.wait_for_other_remedy(reached.impact, size.saturating_sub(minimum)) {
         None => with_fewer_pods_remedy(context, &reached.impact.faults, permitted, size, violation),
-        Some(remedy) => Violation { remedy, ..violation },
+        Some(remedy) => Violation { remedy: remedy.into(), ..violation },
     }
 }
 
@@ -145,8 +145,8 @@ fn check_count(
         ),
         field: largest.map(|it| it.selector_field()).unwrap_or_default(),
         remedy: match limit {
-            0 => format!("use a fault that affects no {noun}s"),
-            _ => format!("narrow the target to at most {}", quantity(limit, noun)),
+            0 => format!("use a fault that affects no {noun}s").into(),
+            _ => format!("narrow the target to at most {}", quantity(limit, noun)).into(),
         },
         ..context.violation(reason, name)
     })
@@ -232,7 +232,7 @@ fn unlistable_budgets_violation(context: &LimitContext<'_>, cause: &str) -> Opti
             "cannot determine whether a PodDisruptionBudget covers {}: {cause}",
             reached.group
         ),
-        remedy: "retry when PodDisruptionBudgets can be listed".to_owned(),
+        remedy: "retry when PodDisruptionBudgets can be listed".into(),
         group: Some(reached.impact.group),
         ..context.violation(Reason::BudgetExceeded, "respectBudgets")
     })
@@ -290,7 +290,7 @@ mod tests {
         );
         assert_eq!((violation.measured.as_str(), violation.permitted.as_str()), ("60", "25"));
         assert_eq!(violation.field, "spec.value");
-        assert_eq!(violation.remedy, "reduce the value to 20 or less");
+        assert_eq!(violation.remedy, "reduce the value to 20 or less".into());
     }
 
     #[test]
@@ -310,7 +310,7 @@ mod tests {
             violation.message,
             "1 of 3 healthy pods of StatefulSet shop/ledger would remain in the worst case, below the minimum of 2"
         );
-        assert_eq!(violation.remedy, "reduce the value to 33 or less");
+        assert_eq!(violation.remedy, "reduce the value to 33 or less".into());
     }
 
     #[test]
@@ -331,7 +331,10 @@ mod tests {
         fixture.impact().healthy = 1;
         fixture.impact().remaining = 0;
         let violation = fixture.single_violation(&json!({"minHealthy": 2}));
-        assert_eq!(violation.remedy, "retry when at least 2 pods are healthy (1 more than now)");
+        assert_eq!(
+            violation.remedy,
+            "retry when at least 2 pods are healthy (1 more than now)".into()
+        );
     }
 
     #[test]
@@ -340,13 +343,16 @@ mod tests {
         let mut fixture = Fixture::new(3, 3);
         fixture.target().mode = Mode::All;
         let violation = fixture.single_violation(&limits);
-        assert_eq!(violation.remedy, "use mode fixed and set the value to \"2\" or less");
+        assert_eq!(violation.remedy, "use mode fixed and set the value to \"2\" or less".into());
         assert_eq!(violation.field, "spec.mode");
         fixture.target().mode = Mode::Fixed(3);
-        assert_eq!(fixture.single_violation(&limits).remedy, "reduce the value to 2 or less");
+        assert_eq!(
+            fixture.single_violation(&limits).remedy,
+            "reduce the value to 2 or less".into()
+        );
         fixture.experiment.tool = Tool::Litmus;
         fixture.target().mode = Mode::All;
-        assert_eq!(fixture.single_violation(&limits).remedy, "target at most 2 of 3 pods");
+        assert_eq!(fixture.single_violation(&limits).remedy, "target at most 2 of 3 pods".into());
     }
 
     #[test]
@@ -354,16 +360,20 @@ mod tests {
         let mut fixture = Fixture::new(10, 6);
         fixture.fault().overlap = Overlap::AtMost(2);
         let limits = json!({"minHealthy": 6});
-        assert_eq!(fixture.single_violation(&limits).remedy, "reduce the value to 20 or less");
+        assert_eq!(
+            fixture.single_violation(&limits).remedy,
+            "reduce the value to 20 or less".into()
+        );
         fixture.fault().overlap = Overlap::Unbounded;
         let violation = fixture.single_violation(&limits);
         assert_eq!(violation.field, "spec.value");
         assert!(
             violation
                 .remedy
+                .plain()
                 .starts_with("reduce the value to 40 or less; also, at spec.duration: "),
             "{}",
-            violation.remedy
+            violation.remedy.plain()
         );
     }
 
@@ -371,11 +381,11 @@ mod tests {
     fn remedy_with_concurrent_experiment_is_to_wait() {
         let mut fixture = Fixture::new(3, 2).with_live_experiment(None);
         let alone_too_much = fixture.single_violation(&json!({"minHealthy": 2}));
-        assert_eq!(alone_too_much.remedy, "reduce the value to 33 or less");
+        assert_eq!(alone_too_much.remedy, "reduce the value to 33 or less".into());
         fixture.impact().hits = 1;
         let violation = fixture.single_violation(&json!({"minHealthy": 2}));
         let remedy = "retry after PodChaos chaos-testing/other has ended";
-        assert_eq!(violation.remedy, remedy);
+        assert_eq!(violation.remedy, remedy.into());
     }
 
     #[test]
@@ -393,7 +403,7 @@ mod tests {
         }
         assert_eq!(
             fixture.single_violation(&json!({"maxPods": 5})).remedy,
-            "reduce the value to 50 or less"
+            "reduce the value to 50 or less".into()
         );
     }
 }

@@ -63,7 +63,7 @@ fn later_match_violation(
     Violation {
         message,
         field: largest.map(|it| it.selector_field()).unwrap_or_default(),
-        remedy: remedy.to_owned(),
+        remedy: remedy.into(),
         group: id,
         ..no_target_violation(context)
     }
@@ -122,7 +122,7 @@ fn endless_wait_violation(
     Violation {
         message: message.to_owned(),
         field: field.clone(),
-        remedy: remedy.to_owned(),
+        remedy: remedy.into(),
         ..no_target_violation(context)
     }
 }

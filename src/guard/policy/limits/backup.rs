@@ -60,7 +60,7 @@ fn violation(policy: &Policy, rule: BackupRule, problem: BackupProblem) -> Optio
         measured: problem.measured,
         permitted: problem.permitted,
         message: problem.message,
-        remedy: problem.remedy.to_owned(),
+        remedy: problem.remedy.into(),
         enforcement,
         ..Violation::new(problem.reason)
     })

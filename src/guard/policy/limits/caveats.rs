@@ -5,6 +5,7 @@ use super::database::{primary, quorum};
 use super::stalls::write_stalls;
 use crate::api::policy::Strictness;
 use crate::api::policy::limits::Primary;
+use crate::base::advice::{Advice, advice, command};
 use crate::guard::policy::context::LimitContext;
 use crate::guard::policy::{Policy, PolicyCase, PolicySet, Reason, Violation};
 use crate::model::inventory::{Group, PodId, SoleWriter, Writer};
@@ -27,7 +28,7 @@ pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: "writes can stall".to_owned(),
             permitted: "no stall".to_owned(),
             message: stall.message,
-            remedy: stall.remedy,
+            remedy: stall.remedy.into(),
             field: stall.field,
             group: Some(stall.group),
             ..context.violation(Reason::WritesCanStall, "database.writeStalls")
@@ -58,11 +59,12 @@ fn unrecognized_message(group: &Group) -> String {
     format!("{group} has volumes but is not recognized, so no quorum is checked")
 }
 
-fn unrecognized_remedy(group: &Group) -> String {
-    format!(
-        "if it is a database, run `firebreak init profile {}/{}`; only if it is not, annotate it with firebreak.dev/database=none",
-        group.namespace, group.name
-    )
+fn unrecognized_remedy(group: &Group) -> Advice {
+    advice![
+        "if it is a database, run ",
+        command!("firebreak init profile {}/{}", group.namespace, group.name),
+        "; only if it is not, annotate it with firebreak.dev/database=none"
+    ]
 }
 
 /// Says that a policy with `primary: Never` checks only the quorum of a database, although one
@@ -105,34 +107,34 @@ pub(crate) fn caveats(
     case: &PolicyCase<'_>,
     policies: &PolicySet,
     violations: &[Violation],
-) -> Vec<String> {
+) -> Vec<Advice> {
     let is_reported = |code: Reason, group| {
         violations.iter().any(|found| found.reason == code && found.group == Some(group))
     };
-    let mut warnings: Vec<String> = write_stalls(case)
+    let mut warnings: Vec<Advice> = write_stalls(case)
         .into_iter()
         .filter(|stall| !is_reported(Reason::WritesCanStall, stall.group))
-        .map(|stall| stall.message)
+        .map(|stall| stall.message.into())
         .collect();
-    warnings.extend(crate::guard::policy::ineffective::warning(case));
+    warnings.extend(crate::guard::policy::ineffective::warning(case).map(Advice::from));
     if violations.iter().all(|found| found.reason != Reason::DependencyLost) {
-        warnings.extend(super::dependencies::warnings(case));
+        warnings.extend(super::dependencies::warnings(case).into_iter().map(Advice::from));
     }
     for id in case.blast.impacts.iter().map(|impact| impact.group) {
         let group = case.inventory.group(id);
         if let Some(database) = &group.database {
-            warnings.extend(sole_writer_warning(case, policies, group));
+            warnings.extend(sole_writer_warning(case, policies, group).map(Advice::from));
             warnings.extend(
-                database
-                    .assumptions()
-                    .iter()
-                    .map(|clause| format!("{group}: the verdict assumes that {clause}")),
+                database.assumptions().iter().map(|clause| {
+                    Advice::from(format!("{group}: the verdict assumes that {clause}"))
+                }),
             );
         } else if case.experiment.declared
             && case.inventory.is_unrecognized(id)
             && !is_reported(Reason::WorkloadUnrecognized, id)
         {
-            warnings.push([unrecognized_message(group), unrecognized_remedy(group)].join("; "));
+            warnings
+                .push(Advice::from(unrecognized_message(group)).and(unrecognized_remedy(group)));
         }
     }
     warnings

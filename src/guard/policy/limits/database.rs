@@ -2,6 +2,7 @@
 
 use crate::api::common::values::DurationString;
 use crate::api::policy::limits::{DatabaseLimits, DatabaseState, Primary, QuorumRule};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::format_duration;
 use crate::chaos::{Fault, PodField};
 use crate::guard::policy::context::{LimitContext, ReachedGroup};
@@ -173,10 +174,14 @@ fn pod_names(db: DatabaseContext<'_>, pods: &[PodId]) -> String {
 }
 
 /// Returns advice on how to select only replicas, by a label value that only they have if possible.
-fn select_replicas_advice(db: DatabaseContext<'_>) -> String {
-    let Writer::Known(writers) = &db.database.writer else {
-        return identify_primary_advice(db);
-    };
+fn select_replicas_advice(db: DatabaseContext<'_>) -> Advice {
+    match &db.database.writer {
+        Writer::Known(writers) => how_to_spare(writers, db).into(),
+        Writer::Any { .. } | Writer::Untold { .. } => identify_primary_advice(db),
+    }
+}
+
+fn how_to_spare(writers: &[PodId], db: DatabaseContext<'_>) -> String {
     if db.context.is_removal() && db.database.standbys.is_empty() {
         let primary = pod_names(db, writers);
         return format!(
@@ -208,20 +213,20 @@ fn select_replicas_advice(db: DatabaseContext<'_>) -> String {
 }
 
 /// Returns advice on how to identify the primary of a database that is not managed by an operator.
-fn identify_primary_advice(db: DatabaseContext<'_>) -> String {
+fn identify_primary_advice(db: DatabaseContext<'_>) -> Advice {
     let is_plain_workload = ["", "apps"].contains(&db.reached.group.api_group.as_str());
     let group = db.reached.group;
     match db.database.writer {
-        Writer::Untold { .. } if group.profile().is_some() => format!(
-            "retry when its profile finds a healthy leader; see `firebreak databases {}/{}`",
-            group.namespace, group.name
-        ),
+        Writer::Untold { .. } if group.profile().is_some() => advice![
+            "retry when its profile finds a healthy leader; see ",
+            command!("firebreak databases {}/{}", group.namespace, group.name)
+        ],
         Writer::Untold { .. } if is_plain_workload => {
             format!(
                 "set the annotation {ROLE_LABEL} on the workload to the key=value of a label that only the primary has"
-            )
+            ).into()
         }
-        Writer::Untold { .. } | Writer::Any { .. } | Writer::Known(_) => String::new(),
+        Writer::Untold { .. } | Writer::Any { .. } | Writer::Known(_) => Advice::default(),
     }
 }
 
@@ -254,7 +259,7 @@ fn check_standbys(db: DatabaseContext<'_>) -> Option<Violation> {
                 db.context.cause()
             ),
             remedy: "start the controller that promotes a standby, or correct failoverBy in the DatabaseProfile"
-                .to_owned(),
+                .into(),
             ..db.violation(Reason::StandbysTooFew, "database.minStandbys")
         });
     }
@@ -279,7 +284,7 @@ fn standbys_violation(db: DatabaseContext<'_>) -> Violation {
     let limit = "database.minStandbys";
     let other = db.context.wait_for_other_remedy(db.reached.impact, db.reached.impact.size);
     match other.filter(|_| !is_primary_at_risk(db)) {
-        Some(remedy) => Violation { remedy, ..db.violation(reason, limit) },
+        Some(remedy) => Violation { remedy: remedy.into(), ..db.violation(reason, limit) },
         None => db.spare_primary_violation(reason, limit),
     }
 }
@@ -305,7 +310,8 @@ fn quorum_lost(db: DatabaseContext<'_>) -> Violation {
         remedy.unwrap_or_default()
     };
     let other = db.context.wait_for_other_remedy(impact, impact.size.saturating_sub(needs));
-    let remedy = other.map_or_else(fewer, |advice| Remedy { advice, ..Remedy::default() });
+    let remedy =
+        other.map_or_else(fewer, |advice| Remedy { advice: advice.into(), ..Remedy::default() });
     Violation {
         measured: remaining.to_string(),
         permitted: needs.to_string(),
@@ -330,7 +336,7 @@ pub(super) fn state(context: &LimitContext<'_>) -> Vec<Violation> {
             message: format!("{} is not healthy and idle: {cause}", db.reached.group),
             measured: cause,
             permitted: "Healthy".to_owned(),
-            remedy: "retry when the database is healthy and idle".to_owned(),
+            remedy: "retry when the database is healthy and idle".into(),
             ..db.violation(Reason::DatabaseUnhealthy, "database.state")
         })
     })
@@ -368,7 +374,7 @@ pub(super) fn lag(context: &LimitContext<'_>) -> Vec<Violation> {
             measured,
             permitted,
             message,
-            remedy: remedy.to_owned(),
+            remedy: remedy.into(),
             ..db.violation(Reason::ReplicationLagExceeded, "database.maxReplicationLag")
         })
     })
@@ -404,7 +410,7 @@ mod tests {
         assert_eq!(violation.field, "spec.selector");
         assert_eq!(
             violation.remedy,
-            "select only replicas, for example with the label cnpg.io/instanceRole: replica"
+            "select only replicas, for example with the label cnpg.io/instanceRole: replica".into()
         );
         hits_primary(2).assert_satisfies(&json!({}));
     }
@@ -415,9 +421,9 @@ mod tests {
         fixture.blast.faults[0].nodes = vec![crate::model::inventory::NodeId(0)];
         let violation = fixture.single_violation(&json!({"database": {}}));
         assert!(
-            violation.remedy.ends_with("target only nodes that do not run ledger-0"),
+            violation.remedy.plain().ends_with("target only nodes that do not run ledger-0"),
             "{}",
-            violation.remedy
+            violation.remedy.plain()
         );
     }
 
@@ -454,7 +460,7 @@ mod tests {
         let violation = together(0).with_live_experiment(None).single_violation(&limits);
         assert_eq!(violation.reason, Reason::StandbysTooFew);
         // The experiment already selects only replicas.
-        assert_eq!(violation.remedy, "retry after PodChaos chaos-testing/other has ended");
+        assert_eq!(violation.remedy, "retry after PodChaos chaos-testing/other has ended".into());
     }
 
     #[test]
@@ -480,14 +486,14 @@ mod tests {
         let violation = fixture.single_violation(&json!({"database": {}}));
         assert_eq!(violation.reason, Reason::QuorumLost);
         assert_eq!((violation.measured.as_str(), violation.permitted.as_str()), ("1", "2"));
-        assert_eq!(violation.remedy, "reduce the value to 33 or less");
+        assert_eq!(violation.remedy, "reduce the value to 33 or less".into());
         fixture.impact().quorum_kept = Some(true);
         fixture.assert_satisfies(&json!({"database": {}}));
         fixture.impact().quorum_kept = Some(false);
         fixture.impact().hits = 1;
         let concurrent =
             fixture.with_live_experiment(None).single_violation(&json!({"database": {}}));
-        assert!(concurrent.remedy.ends_with("other has ended"), "{concurrent:?}");
+        assert!(concurrent.remedy.plain().ends_with("other has ended"), "{concurrent:?}");
     }
 
     #[test]
@@ -515,7 +521,7 @@ mod tests {
         fixture.database_mut().lag = Some(Duration::from_secs(31));
         let violation = fixture.single_violation(&limits);
         assert_eq!(violation.measured, "31s");
-        assert_eq!(violation.remedy, LAG_REMEDY);
+        assert_eq!(violation.remedy, LAG_REMEDY.into());
         fixture.database_mut().lag = Some(Duration::from_secs(30));
         fixture.assert_satisfies(&limits);
     }

@@ -56,7 +56,7 @@ pub(in crate::guard::policy) fn violations(context: &LimitContext<'_>) -> Vec<Vi
             permitted: loss.dependency.needs.to_string(),
             message: describe(loss, &protected, inventory),
             remedy: "select fewer of its pods, or create an Exemption that permits DependencyLost"
-                .to_owned(),
+                .into(),
             ..context.violation(Reason::DependencyLost, "database.dependencies")
         })
     };

@@ -31,7 +31,8 @@ fn violation(context: &LimitContext<'_>, reached: &ReachedGroup<'_>) -> Option<V
         remedy: format!(
             "if its data may be lost, give it the annotation `{ACCEPT_RISK}{}: YYYY-MM-DD REASON`",
             risk.name()
-        ),
+        )
+        .into(),
         ..context.violation(Reason::PrimaryAtRisk, "database.primary")
     })
 }

@@ -113,7 +113,7 @@ fn check_dimension(
     Some(Violation {
         measured,
         message,
-        remedy: format!("set {} to {permitted} or less", dimension.setting),
+        remedy: format!("set {} to {permitted} or less", dimension.setting).into(),
         permitted: permitted.to_string(),
         field: fault.field.clone(),
         ..context.violation(Reason::IntensityExceeded, dimension.limit)

@@ -28,7 +28,7 @@ pub(super) fn unresolvable(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: it.what.clone(),
             permitted: "a target that can be resolved".to_owned(),
             field: fault.map(|it| it.field.clone()).unwrap_or_default(),
-            remedy: remedy.to_owned(),
+            remedy: remedy.into(),
             ..context.violation(Reason::Unresolvable, "every limit")
         }
     };
@@ -65,7 +65,8 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
             remedy: format!(
                 "change the target so that it excludes namespace {}",
                 reached.group.namespace
-            ),
+            )
+            .into(),
             ..context.violation(Reason::ProtectedTarget, "protected")
         };
         with_selector_field(context, *reached, violation)
@@ -96,7 +97,7 @@ pub(super) fn opt_in(context: &LimitContext<'_>) -> Vec<Violation> {
             measured: format!("no label {label}"),
             permitted: label.clone(),
             message: format!("{} has not opted in to chaos", reached.group),
-            remedy: format!("add the label {label} to {labelled}"),
+            remedy: format!("add the label {label} to {labelled}").into(),
             ..context.violation(Reason::OptInMissing, "optIn")
         };
         with_selector_field(context, *reached, violation)
@@ -150,7 +151,7 @@ pub(super) fn accounts(context: &LimitContext<'_>) -> Vec<Violation> {
         measured: user.name.clone(),
         permitted: accounts.allow.join(", "),
         message: format!("user {:?} is not allowed to start chaos on these pods", user.name),
-        remedy: remedies.join("; "),
+        remedy: remedies.join("; ").into(),
         ..context.violation(reason, "accounts")
     }]
 }
@@ -178,7 +179,8 @@ pub(super) fn actions(context: &LimitContext<'_>) -> Vec<Violation> {
             &describe_permitted(actions),
             "use an allowed action: ",
             Reason::ActionDenied,
-        ),
+        )
+        .into(),
         ..context.violation(Reason::ActionDenied, "actions")
     };
     denied.map(violation).collect()
@@ -220,7 +222,8 @@ pub(super) fn effects(context: &LimitContext<'_>) -> Vec<Violation> {
                 &join(permitted),
                 "use a fault with an allowed effect: ",
                 Reason::EffectDenied,
-            ),
+            )
+            .into(),
             ..context.violation(Reason::EffectDenied, "effects")
         })
     };
@@ -253,7 +256,7 @@ fn check_corruption(
             "{action} has the effect {effect}, which no policy can allow on a database such as {database}"
         ),
         field: applicable.fault.field.clone(),
-        remedy: "create an Exemption that permits EffectDenied".to_owned(),
+        remedy: "create an Exemption that permits EffectDenied".into(),
         ..context.violation(Reason::EffectDenied, "effects")
     })
 }
@@ -273,7 +276,7 @@ mod tests {
         Fixture::new(3, 1).assert_satisfies(&json!({"protected": false}));
         let violation = Fixture::new(3, 1).single_violation(&json!({"protected": true}));
         assert_eq!(violation.reason, Reason::ProtectedTarget);
-        assert_eq!(violation.remedy, "change the target so that it excludes namespace shop");
+        assert_eq!(violation.remedy, "change the target so that it excludes namespace shop".into());
     }
 
     #[test]
@@ -289,11 +292,11 @@ mod tests {
         let some_pods = fixture.single_violation(&limits("role", "replica", "Either"));
         assert_eq!(some_pods.reason, Reason::OptInMissing);
         assert!(
-            some_pods.remedy.ends_with(
+            some_pods.remedy.plain().ends_with(
                 "add the label role=replica to namespace shop or to every pod that can be hit"
             ),
             "{}",
-            some_pods.remedy
+            some_pods.remedy.plain()
         );
     }
 
@@ -323,9 +326,9 @@ mod tests {
         for (user, names_parent) in [(tool, true), ("adam", false)] {
             fixture.request.user.name = user.to_owned();
             let remedy = fixture.single_violation(&limits).remedy;
-            assert!(remedy.starts_with("send the request as group:sre"));
-            assert_eq!(remedy.contains("Schedule db/nightly"), names_parent, "{remedy}");
-            assert_eq!(remedy.contains(user), names_parent, "{remedy}");
+            assert!(remedy.plain().starts_with("send the request as group:sre"));
+            assert_eq!(remedy.plain().contains("Schedule db/nightly"), names_parent, "{remedy:?}");
+            assert_eq!(remedy.plain().contains(user), names_parent, "{remedy:?}");
         }
     }
 
@@ -339,7 +342,7 @@ mod tests {
         for (limits, reason) in nothing {
             let remedy = Fixture::new(3, 1).single_violation(&limits).remedy;
             let expected = format!("create an Exemption that permits {reason}");
-            assert_eq!(remedy, expected, "{limits}");
+            assert_eq!(remedy, expected.into(), "{limits}");
         }
     }
 
@@ -350,7 +353,7 @@ mod tests {
         fixture.assert_satisfies(&json!({"actions": {"deny": ["KernelFault"]}}));
         fixture.fault().action = Action::KernelFault;
         let violation = fixture.single_violation(&json!({"actions": {"allow": ["PodFailure"]}}));
-        assert_eq!(violation.remedy, "use an allowed action: PodFailure");
+        assert_eq!(violation.remedy, "use an allowed action: PodFailure".into());
         let violation = fixture.single_violation(&json!({"actions": {"deny": ["KernelFault"]}}));
         assert_eq!(violation.permitted, "any but KernelFault");
     }
@@ -410,7 +413,7 @@ mod tests {
             violation.message,
             "the blast radius is unknown: a disk of the cloud is detached"
         );
-        assert_eq!(violation.remedy, "");
+        assert_eq!(violation.remedy, "".into());
     }
 
     #[test]
@@ -418,7 +421,7 @@ mod tests {
         let mut fixture = Fixture::new(3, 1);
         fixture.fault().action = Action::ArbitraryCode;
         fixture.blast.unknown.push(UnresolvedItem { fault: Some(0), what: "a script".to_owned() });
-        assert_eq!(fixture.single_violation(&json!({})).remedy, ARBITRARY_CODE_REMEDY);
+        assert_eq!(fixture.single_violation(&json!({})).remedy, ARBITRARY_CODE_REMEDY.into());
     }
 
     #[test]

@@ -32,7 +32,7 @@ pub(super) fn max_concurrent(context: &LimitContext<'_>) -> Vec<Violation> {
                 reached.group,
                 others.join(", ")
             ),
-            remedy: "retry after the other experiments have ended".to_owned(),
+            remedy: "retry after the other experiments have ended".into(),
             group: Some(reached.impact.group),
             ..context.violation(Reason::ConcurrencyExceeded, "maxConcurrent")
         })
@@ -76,7 +76,7 @@ pub(super) fn min_interval(context: &LimitContext<'_>) -> Vec<Violation> {
             format_duration(limit)
         ),
         field: schedule.field.clone(),
-        remedy: format!("increase the interval to {} or more", format_duration(limit)),
+        remedy: format!("increase the interval to {} or more", format_duration(limit)).into(),
         ..interval_violation(context, &format_duration(schedule.shortest_gap), limit)
     });
     let mut all: Vec<Violation> = own.into_iter().collect();
@@ -175,7 +175,7 @@ fn too_soon_violation(
             reached.group,
             format_duration(limit)
         ),
-        remedy: remedy.unwrap_or_default(),
+        remedy: remedy.unwrap_or_default().into(),
         group: Some(reached.impact.group),
         ..interval_violation(context, &measured, limit)
     }
@@ -255,7 +255,7 @@ fn check_duration(
     Some(Violation {
         measured: measured.unwrap_or_else(|| "no end".to_owned()),
         message,
-        remedy: shorter_duration_remedy(own_field.unwrap_or_default(), bound),
+        remedy: shorter_duration_remedy(own_field.unwrap_or_default(), bound).into(),
         permitted,
         field: match applicable.fault.duration_field.as_str() {
             "" => applicable.fault.field.clone(),
@@ -291,7 +291,7 @@ mod tests {
         assert_eq!(violation.message, "PodFailure lasts 5m1s, which exceeds the limit of 5m");
         assert_eq!(violation.limit, "maxDurations.PodFailure");
         assert_eq!(
-            (violation.field.as_str(), violation.remedy.as_str()),
+            (violation.field.as_str(), violation.remedy.plain().as_str()),
             ("spec.duration", "set the duration to 5m or less")
         );
         fixture.assert_satisfies(&json!({"maxDurations": {"NetworkPartition": "1m"}}));
@@ -340,7 +340,7 @@ mod tests {
         let violation = Fixture::new(3, 1)
             .with_live_experiment(at("2026-11-21T09:51:00Z"))
             .single_violation(&limits);
-        assert_eq!(violation.remedy, "retry in 1m");
+        assert_eq!(violation.remedy, "retry in 1m".into());
         Fixture::new(3, 1)
             .with_live_experiment(at("2026-11-21T10:01:00Z"))
             .single_violation(&limits);

@@ -55,7 +55,7 @@ fn violation(context: &LimitContext<'_>, units: &[ReachedGroup<'_>], limit: u32)
             resource.unwrap_or_default()
         ),
         field: largest.map(|it| it.selector_field()).unwrap_or_default(),
-        remedy: format!("select members of at most {limit} of these units"),
+        remedy: format!("select members of at most {limit} of these units").into(),
         group: units.first().map(|reached| reached.impact.group),
         ..context.violation(Reason::MaxUnitsExceeded, "database.maxUnits")
     }

@@ -18,9 +18,9 @@ pub(super) fn protected(context: &LimitContext<'_>) -> Vec<Violation> {
         },
         remedy: match target.namespace {
             Some(namespace) => {
-                format!("change the target so that it excludes namespace {namespace}")
+                format!("change the target so that it excludes namespace {namespace}").into()
             }
-            None => "limit the target to namespaces that are not protected".to_owned(),
+            None => "limit the target to namespaces that are not protected".into(),
         },
         ..context.violation(Reason::ProtectedTarget, "protected")
     };
@@ -80,5 +80,9 @@ fn with_smaller_share(
         | Mode::AtLeastOne(_)
         | Mode::Nearest { .. } => format!("reduce the value to {limit} or less"),
     };
-    Some(Violation { field: amount_field(selection, &target.fault.field), remedy, ..violation })
+    Some(Violation {
+        field: amount_field(selection, &target.fault.field),
+        remedy: remedy.into(),
+        ..violation
+    })
 }

@@ -78,7 +78,7 @@ fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violati
                     format!("{} is in {}{opens}", format_time(now), closed.by)
                 }
             },
-            remedy: remedy.unwrap_or_default(),
+            remedy: remedy.unwrap_or_default().into(),
             ..closure_violation(context, &closed.by)
         });
     }
@@ -104,7 +104,8 @@ fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violati
         remedy: format!(
             "shorten the duration so that the experiment ends by {}",
             format_time(closing.at)
-        ),
+        )
+        .into(),
         ..closure_violation(context, &closing.by)
     })
 }
@@ -161,7 +162,7 @@ mod tests {
         );
         let early = violation_at("07:59", &hours).unwrap();
         assert_eq!(early.message, "Sat 2026-11-21 08:59 CET is outside the allowed hours");
-        assert_eq!(early.remedy, "retry at Sat 2026-11-21 09:00 CET");
+        assert_eq!(early.remedy, "retry at Sat 2026-11-21 09:00 CET".into());
         let late = violation_at("14:56", &hours).unwrap();
         assert_eq!(
             late.message,

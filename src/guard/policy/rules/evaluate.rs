@@ -148,7 +148,7 @@ impl<'a, 'c> RuleEvaluator<'a, 'c> {
                 let subexpression = self.responsible_subexpression(&rule.compile_expression);
                 Violation {
                     message,
-                    remedy: format!("evaluated to false: {subexpression}"),
+                    remedy: format!("evaluated to false: {subexpression}").into(),
                     measured: subexpression,
                     permitted: abbreviate(rule.compile_expression.source()),
                     custom_reason: rule.reason.clone(),

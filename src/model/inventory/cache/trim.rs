@@ -10,6 +10,7 @@ use crate::base::object::Object;
 use crate::chaos::{self, ReferencedObjects};
 use crate::model::inventory::data::directory;
 use crate::model::inventory::database::ContainerSummary;
+use crate::model::inventory::objects::container_trouble::{self, ContainerTrouble};
 use crate::model::inventory::objects::namespace;
 use crate::model::inventory::objects::pod::is_dropped_annotation;
 use crate::model::inventory::objects::references;
@@ -175,6 +176,7 @@ pub fn trim_for_recording(object: &Object) -> Option<Object> {
     let mut retained = select_fields(full, &[IDENTITY, paths].concat());
     if kind == kinds::POD {
         merge(&mut retained, trim_template(full));
+        keep_troubled_containers(full, &mut retained);
     } else if let (None, Some(pod_template)) = (row, full.pointer("/spec/template")) {
         retained["spec"]["template"] = trim_template(pod_template);
         references::record(object, &mut retained["spec"]["template"]);
@@ -190,6 +192,19 @@ pub fn trim_for_recording(object: &Object) -> Option<Object> {
         });
     }
     Object::new(retained).ok()
+}
+
+fn keep_troubled_containers(pod: &Value, retained: &mut Value) {
+    for name in container_trouble::STATUS_LISTS {
+        let statuses = pod["status"][name].as_array().into_iter().flatten();
+        let troubled: Vec<Value> = statuses
+            .filter(|status| ContainerTrouble::from_status(status).is_some())
+            .map(|status| select_fields(status, container_trouble::FIELDS))
+            .collect();
+        if !troubled.is_empty() {
+            retained["status"][name] = troubled.into();
+        }
+    }
 }
 
 /// Trims a pod or a pod template.

@@ -56,9 +56,17 @@ pub(in crate::model::inventory) fn mounted_claims(cron_job: &Object) -> impl Ite
 }
 
 /// Returns the `storage` in a list of resources.
-#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "it saturates")]
 pub(super) fn storage_bytes(resources: &Value) -> Option<u64> {
-    let storage = &resources["storage"];
-    let bytes = storage.as_str().map_or(storage.as_f64(), approximate_quantity)?;
+    quantity_bytes(&resources["storage"])
+}
+
+/// Returns a quantity, such as `10Gi`, as a number of bytes.
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "the conversion saturates"
+)]
+pub(crate) fn quantity_bytes(quantity: &Value) -> Option<u64> {
+    let bytes = quantity.as_str().map_or(quantity.as_f64(), approximate_quantity)?;
     Some(bytes.round() as u64)
 }

@@ -6,6 +6,7 @@ pub(super) mod toleration;
 pub(super) mod spread;
 pub(super) mod claims;
 pub(super) mod scheduling;
+pub(crate) mod container_trouble;
 pub(crate) mod pod;
 pub(crate) mod node;
 pub(super) mod restart;

@@ -7,6 +7,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use serde_json::Value;
 
+use super::container_trouble::ContainerTrouble;
 use super::lenient::{condition, is_set, list, string_map, text, timestamp};
 use super::template::SharedPodSpec;
 use super::workload::{controller, infer_owner};
@@ -55,6 +56,8 @@ pub struct PodFacts {
     pub(crate) serves: bool,
     /// Whether it is being deleted.
     pub(crate) terminating: bool,
+    /// Its containers that have stopped or restarted.
+    pub(crate) troubles: Box<[ContainerTrouble]>,
     template: Arc<SharedPodSpec>,
 }
 
@@ -172,6 +175,7 @@ impl PodFacts {
             created: timestamp(value, "/metadata/creationTimestamp"),
             ready_changed: ready_changed(value),
             serves: serves(value),
+            troubles: ContainerTrouble::of_pod(value),
             terminating: object.is_terminating(),
             ..from_spec
         }

@@ -61,5 +61,5 @@ fn stall_names_the_tick_and_the_command_that_restarts_the_schedule() {
     let violation = &found[0].violation;
     assert_eq!(violation.reason, Reason::ScheduleStalled);
     assert!(violation.message.contains("2026-11-21T10:00:00Z"));
-    assert!(violation.remedy.contains("kubectl annotate schedule.chaos-mesh.org/s -n db"));
+    assert!(violation.remedy.plain().contains("kubectl annotate schedule.chaos-mesh.org/s -n db"));
 }

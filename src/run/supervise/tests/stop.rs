@@ -14,7 +14,7 @@ use crate::guard::policy::{PolicySet, Reason};
 use crate::model::inventory::STOPPED_BY_STOP;
 use crate::run::state::STOP_REASON;
 use crate::run::supervise::attempt::{Attempt, StopError, StopErrorKind};
-use crate::run::supervise::stop::{STOPPED_BY, StopCause, StopMethod, kubectl_name};
+use crate::run::supervise::stop::{STOPPED_BY, StopCause, StopMethod};
 
 fn method(chaos: &Value) -> StopMethod {
     let cluster = Cluster::with(std::slice::from_ref(chaos));
@@ -42,8 +42,10 @@ fn state(chaos: &Value) -> StopState {
     let request = method(chaos).command(object(chaos).reference());
     match progress.state {
         StopState::Stopped => assert_eq!(progress.command, None),
-        StopState::Stopping => assert_ne!(progress.command, Some(request), "already applied"),
-        StopState::NotStoppable => assert_eq!(progress.command, Some(request)),
+        StopState::Stopping => {
+            assert_ne!(progress.command, Some(request.plain()), "already applied")
+        }
+        StopState::NotStoppable => assert_eq!(progress.command, Some(request.plain())),
     }
     progress.state
 }
@@ -226,17 +228,18 @@ fn command_stops_the_object_with_kubectl() {
         (chaoskube("a"), "scale deployment.apps/a -n db --replicas=0"),
     ] {
         let command = method(&chaos).command(object(&chaos).reference());
-        assert_eq!(command, format!("kubectl {expected}"));
+        assert_eq!(command.plain(), format!("kubectl {expected}"));
     }
 }
 
 #[test]
-fn kubectl_name_quotes_shell_characters() {
+fn name_of_an_object_is_quoted_for_a_shell() {
     for (name, expected) in [
         ("a.b-1", "pod/a.b-1 -n db"),
         ("a b;$c", "'pod/a b;$c' -n db"),
         ("it's", r#""pod/it's" -n db"#),
     ] {
-        assert_eq!(kubectl_name(object(&super::pod(name)).reference()), expected);
+        let command = Command::default().object(object(&super::pod(name)).reference());
+        assert_eq!(command.plain(), expected);
     }
 }

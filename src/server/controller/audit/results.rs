@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::admit::audit::AuditVerdict;
 use crate::cluster::k8s::backup::BackupCoverage;
+use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Policy name under which the backup coverage of a database is reported.
@@ -65,10 +65,10 @@ impl ResultKind {
 
 /// Converts a verdict to results, worst first. Empty if no policy applies to the object.
 #[must_use]
-pub(crate) fn results(audited: &AuditVerdict) -> Vec<PolicyResult> {
-    let violations = &audited.verdict.violations;
+pub(crate) fn results(verdict: &Verdict) -> Vec<PolicyResult> {
+    let violations = &verdict.violations;
     let violated: BTreeSet<&str> = violations.iter().map(|it| it.policy.as_str()).collect();
-    let satisfied = audited.asked.iter().filter(|it| !violated.contains(it.as_str()));
+    let satisfied = verdict.policies.iter().filter(|it| !violated.contains(it.as_str()));
     let satisfied = satisfied.map(|policy| PolicyResult {
         word: ResultKind::Pass,
         policy: policy.clone(),
@@ -119,7 +119,7 @@ pub(super) fn violation_result(violation: &Violation) -> PolicyResult {
         "" => BUILT_IN_POLICY,
         policy => policy,
     };
-    let parts = [violation.message.as_str(), &violation.remedy];
+    let parts = [violation.message.as_str(), &violation.remedy.plain()];
     let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
     PolicyResult {
         word: kind,

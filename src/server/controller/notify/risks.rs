@@ -139,7 +139,7 @@ impl RiskMonitor {
                 reason.name(),
                 finding.severity.name(),
                 finding.evidence.join("; "),
-                finding.fix
+                finding.fix.plain()
             );
             let notification =
                 Notification::new(NotificationEvent::RiskFound, group, reason.name(), now, message);

@@ -153,12 +153,11 @@ impl Scheduler {
 fn worst_case(experiment: Object, view: &View, account: &str, now: Timestamp) -> Vec<String> {
     let context =
         Context { account: Some(account), ..Context::preview(&view.inventory, &view.policies) };
-    let ruling = admit(context, &Request::create(experiment, User::default()), now);
-    let verdict = &ruling.verdict;
+    let verdict = admit(context, &Request::create(experiment, User::default()), now);
     let Some(assessment) = &verdict.assessment else {
         return vec![format!(
             "Worst case: unknown: {}",
-            ruling.no_run().unwrap_or("the run cannot be judged now")
+            verdict.no_run().unwrap_or("the run cannot be judged now")
         )];
     };
     let hits_primary = assessment.blast.impacts.iter().any(|impact| impact.primary);

@@ -226,7 +226,7 @@ fn check_policies(
         Ok(())
     } else {
         let advice =
-            "`firebreak check --context` on the experiment's file names the policy and the fix";
+            "a check of the experiment's file against this cluster names the policy and the fix";
         refused(TargetingErrorReason::Denied, format!("{}; {advice}", denying.join("; ")))
     }
 }

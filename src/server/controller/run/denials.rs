@@ -5,6 +5,7 @@ use jiff::Timestamp;
 
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::DenialRecord;
+use crate::base::advice::StoredAdvice;
 use crate::base::identity::REQUESTER;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
@@ -32,6 +33,7 @@ impl RunDenials {
             audit: of_request.audit,
             reasons: of_request.reasons,
             policies: of_request.policies,
+            remedy: of_request.remedy,
             ..denial_of(loaded, &of_request.message, now)
         };
         self.add(loaded, denial);
@@ -73,5 +75,6 @@ fn denial_of(loaded: &LoadedRun, message: &str, now: Timestamp) -> DenialRecord 
         reasons: vec![TargetingErrorReason::Denied.name().to_owned()],
         policies: Vec::new(),
         message: format!("run {}: {message}", loaded.run.name),
+        remedy: StoredAdvice::default(),
     }
 }

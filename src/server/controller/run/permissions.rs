@@ -118,9 +118,9 @@ fn needed(loaded: &LoadedRun) -> Vec<Permission> {
 /// Names a missing permission, and the command that grants it.
 fn explain(permission: &Permission, account: &str) -> String {
     let account = account.trim_start_matches("system:serviceaccount:");
-    let binding = match &permission.namespace {
-        Some(namespace) => format!("rolebinding firebreak-injections --namespace {namespace}"),
-        None => "clusterrolebinding firebreak-injections".to_owned(),
+    let scope = match &permission.namespace {
+        Some(namespace) => format!("in namespace {namespace}"),
+        None => "in the whole cluster".to_owned(),
     };
     let hint = if permission.namespace.is_some() {
         RBAC_HINT
@@ -128,7 +128,7 @@ fn explain(permission: &Permission, account: &str) -> String {
         "set the chart value runs.nodes=true"
     };
     format!(
-        "the ServiceAccount {account} may not {permission}; {hint}, or run: \
-         kubectl create {binding} --clusterrole firebreak-injections --serviceaccount {account}"
+        "the ServiceAccount {account} may not {permission}; {hint}, \
+         or bind the ClusterRole firebreak-injections to it {scope}"
     )
 }

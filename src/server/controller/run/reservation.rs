@@ -15,6 +15,7 @@ use super::native_fault::NativeFault;
 use super::run_errors::RunErrors;
 use crate::admit::view::View;
 use crate::api::experiment::status::RunPhase;
+use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
 use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
@@ -136,7 +137,8 @@ impl RunReservations {
             return Ok(());
         }
         let messages = verdict.violations.iter().map(|it| it.message.clone());
-        let messages: Vec<String> = messages.chain(verdict.warnings.iter().cloned()).collect();
+        let messages: Vec<String> =
+            messages.chain(verdict.warnings.iter().map(Advice::plain)).collect();
         let mut denying = verdict.enforced(Enforcement::Deny);
         if denying.all(|it| Reason::TRANSIENT.contains(&it.reason)) {
             return Err(StoreError::Failed(messages.join("; ")));

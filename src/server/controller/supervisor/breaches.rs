@@ -11,6 +11,7 @@ use crate::admit::view::View;
 use crate::api::notification::{Notification, NotificationEvent};
 use crate::api::policy::BreachAction;
 use crate::api::stop::{StopState, StoppedObject};
+use crate::base::advice::{Command, advice};
 use crate::base::object::{Object, ObjectRef};
 use crate::cluster::k8s::chaos;
 use crate::cluster::k8s::stored_runs::resource_version;
@@ -229,7 +230,7 @@ impl Supervisor {
         }
         for Stall { schedule, violation } in stalls {
             if let Some(found) = existing.get(schedule) {
-                let message = format!("{}; {}", violation.message, violation.remedy);
+                let message = format!("{}; {}", violation.message, violation.remedy.plain());
                 drop(self.events.emit(found.object, violation.reason.name(), &message, &message));
             }
             samples.push(sample(Family::StalledSchedules, &[&schedule.namespace, &schedule.name]));
@@ -246,7 +247,7 @@ fn abort_event(
     cause: &StopCause,
     progress: StoppedObject,
     attempt: &Attempt,
-    restart: Option<String>,
+    restart: Option<Command>,
 ) -> Option<(&'static str, String)> {
     let remark = match attempt {
         Attempt::LeftToParent => return None,
@@ -259,7 +260,7 @@ fn abort_event(
             "; deleted, because Chaos Mesh does not let firebreak pause it".to_owned()
         }
         Attempt::Accepted => restart.map_or_else(String::new, |command| {
-            format!("; it stays paused until you run `{command}`")
+            advice!["; it stays paused until you run ", command].plain()
         }),
     };
     Some(("ChaosAborted", format!("{}{remark}", cause.reason)))

@@ -7,7 +7,7 @@ use crate::cluster::k8s::dynamic::named_ref;
 use crate::guard::judge::judge;
 use crate::guard::policy::Enforcement;
 use crate::run::supervise::existing::ExistingChaos;
-use crate::run::supervise::replacement::{SHORT_GRACE_SECONDS, advised_pods, delete_command};
+use crate::run::supervise::replacement::{SHORT_GRACE_SECONDS, advised_pods};
 use crate::run::supervise::sidecars::{FailedPods, entry_without_record};
 
 impl Supervisor {
@@ -39,21 +39,25 @@ impl Supervisor {
             || !advised_pods(&existing, stuck.into_iter().collect(), &view.inventory, now)
                 .contains(&id)
         {
-            return Err("the server deletes only the pod that `firebreak stop` or `firebreak status` names; run that again".to_owned());
+            return Err(
+                "the server deletes only a pod that chaos has left down, and this is none any more"
+                    .to_owned(),
+            );
         }
         let eviction = Request::eviction(namespace, name).ok_or_else(unknown)?;
         let verdict = judge(&view.inventory, &view.policies, &eviction, now);
         if let Some(denial) = verdict.enforced(Enforcement::Deny).next() {
             return Err(format!(
                 "policy {} denies it: {}; {}",
-                denial.policy, denial.message, denial.remedy
+                denial.policy,
+                denial.message,
+                denial.remedy.gist().plain()
             ));
         }
         let grace = is_stuck.then_some(SHORT_GRACE_SECONDS);
         self.client.delete(&reference, pod.uid().unwrap_or_default(), grace).await.map_err(|error| {
             format!(
-                "{error}; the server may delete pods in the namespaces with the label firebreak.dev/runs=enabled, and a user with the role edit can run: {}",
-                delete_command(namespace, name, is_stuck)
+                "{error}; the server may delete pods in the namespaces with the label firebreak.dev/runs=enabled, and a user with the role edit can delete it with kubectl"
             )
         })
     }

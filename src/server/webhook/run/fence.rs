@@ -12,7 +12,7 @@ use crate::base::request::{Operation, Request};
 use crate::cluster::k8s::dynamic::REQUEST_TIMEOUT;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient, kind_ref};
 use crate::cluster::k8s::stored_runs::{StoredRun, chaos_object_ref, firebreak_ref};
-use crate::guard::judge::{self, Verdict};
+use crate::guard::judge::{self, Pass, Verdict};
 use crate::guard::policy::Reason;
 use crate::run::pin;
 use crate::run::pin::{FENCE_ANNOTATION, RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
@@ -22,7 +22,7 @@ use crate::server::webhook::deadline::within;
 /// Field path of the label that names the run of an object.
 const LABELS_FIELD: &str = "metadata.labels";
 
-const PART_OF_A_RUN: &str = "it is a part of a run, which was judged";
+const PART_OF_A_RUN: Pass = Pass::harmless("it is a part of a run, which was judged");
 
 /// Checks objects against the runs that they claim to belong to.
 pub struct Fence {
@@ -63,7 +63,7 @@ impl Fence {
         let is_firebreak = request.user.name == self.service_account;
         if is_firebreak && is_native_dry_run(request) {
             let reason = "dry run of a native fault that firebreak has already judged";
-            return Some(Verdict::passed(request, reason));
+            return Some(Verdict::passed(request, Pass::harmless(reason)));
         }
         let object = claiming_object(request)?;
         let result = if is_firebreak {
@@ -97,7 +97,7 @@ impl Fence {
         }
         if request.dry_run {
             let reason = "dry run of a native fault, which firebreak judges as a run";
-            return Some(Verdict::passed(request, reason));
+            return Some(Verdict::passed(request, Pass::harmless(reason)));
         }
         let kind = kind_ref(GROUP, VERSION, RUN_KIND, "");
         let runs = within(REQUEST_TIMEOUT, self.client.list(&kind, "", Consistency::Latest))

@@ -290,7 +290,8 @@ fn remedy_changes(
     object: &Object,
     violation: &Violation,
 ) -> Option<(Vec<Change>, Option<Vec<Change>>)> {
-    let remedy = violation.remedy.strip_suffix(" or less")?;
+    let remedy = violation.remedy.plain();
+    let remedy = remedy.strip_suffix(" or less")?;
     let (advice, amount) = remedy.rsplit_once(" to ").unwrap();
     let change =
         |field: &str, value: String| Change { field: field.to_owned(), value: value.into() };

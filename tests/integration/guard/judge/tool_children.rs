@@ -69,7 +69,7 @@ fn schedule_gets_a_warning_if_its_runs_would_be_denied() {
         let limits = json!({"accounts": {"allow": allow}});
         let verdict = judge_with_limits(&world(&[]), &limits, (user, object(nightly())));
         assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
-        let warned = verdict.warnings.iter().any(|it| it.contains(TOOL));
+        let warned = verdict.warnings.iter().any(|it| it.plain().contains(TOOL));
         assert_eq!(warned, expected, "{allow}: {:?}", verdict.warnings);
     }
 }
@@ -197,7 +197,7 @@ fn an_exemption_for_a_workflow_covers_the_runs_of_its_steps() {
     }
     let denied = judge_run("b-q2wer", &json!({"allow": ["group:dba"]}));
     let remedy = &denied.violations[0].remedy;
-    assert!(remedy.contains("covers the parent Workflow shop/drill"), "{remedy}");
+    assert!(remedy.plain().contains("covers the parent Workflow shop/drill"), "{remedy:?}");
 }
 
 #[test]

@@ -979,7 +979,7 @@ tests:
               severity: 'warning'
             exp_annotations:
               summary: 'The log archive of Cluster shop/pg fails or has stalled'
-              description: 'Recent writes to Cluster shop/pg are in no backup.'
+              description: 'Recent writes to Cluster shop/pg are in no backup, and the log that waits can fill its volume.'
               runbook_url: 'docs/runbook/FirebreakArchiveFailing.md'
       - eval_time: 11m
         alertname: FirebreakArchiveFailing
@@ -1008,6 +1008,38 @@ tests:
               runbook_url: 'docs/runbook/FirebreakBackupsStopped.md'
       - eval_time: 66m
         alertname: FirebreakBackupsStopped
+        exp_alerts: []
+  - name: VolumeAlmostFull fires for the claim of a database only, and ends when that has grown
+    interval: 30s
+    input_series:
+      - series: 'firebreak_database_claim{namespace="shop", database="Cluster shop/pg", persistentvolumeclaim="pg-1-wal"}'
+        values: '1x40'
+      - series: 'kubelet_volume_stats_available_bytes{namespace="shop", persistentvolumeclaim="pg-1-wal", node="a"}'
+        values: '10x14 110x25'
+      - series: 'kubelet_volume_stats_capacity_bytes{namespace="shop", persistentvolumeclaim="pg-1-wal", node="a"}'
+        values: '100x14 200x25'
+      - series: 'kubelet_volume_stats_available_bytes{namespace="shop", persistentvolumeclaim="uploads", node="a"}'
+        values: '1x40'
+      - series: 'kubelet_volume_stats_capacity_bytes{namespace="shop", persistentvolumeclaim="uploads", node="a"}'
+        values: '100x40'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: FirebreakVolumeAlmostFull
+        exp_alerts: []
+      - eval_time: 6m
+        alertname: FirebreakVolumeAlmostFull
+        exp_alerts:
+          - exp_labels:
+              namespace: 'shop'
+              database: 'Cluster shop/pg'
+              persistentvolumeclaim: 'pg-1-wal'
+              severity: 'critical'
+            exp_annotations:
+              summary: 'A volume of Cluster shop/pg is almost full'
+              description: 'The claim pg-1-wal is 90% full. A database stops when its volume is.'
+              runbook_url: 'docs/runbook/FirebreakVolumeAlmostFull.md'
+      - eval_time: 10m
+        alertname: FirebreakVolumeAlmostFull
         exp_alerts: []
   - name: ReleasedVolumesOld fires for an old volume only, and ends when that is freed
     interval: 30s

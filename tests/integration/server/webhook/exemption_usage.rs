@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use firebreak::base::request::{Request, User};
-use firebreak::guard::judge::{Decision, Verdict, judge};
+use firebreak::guard::judge::{Decision, Pass, Verdict, judge};
 use firebreak::server::webhook::exemption_usage::ExemptionUsage;
 use jiff::Timestamp;
 use serde_json::{Value, json};
@@ -91,9 +91,10 @@ async fn denied_passed_and_dry_run_requests_do_not_count() {
     let api = api();
     let uses = start_counter(&api);
     let (mut request, verdict) = kill();
-    let denied = Verdict { decision: Decision::Deny, ..verdict.clone() };
+    let mut denied = verdict.clone();
+    denied.decision = Decision::Deny;
     uses.count(&request, &denied, now());
-    let passed = Verdict::passed(&request, "not a chaos object");
+    let passed = Verdict::passed(&request, Pass::harmless("not a chaos object"));
     uses.count(&request, &passed, now());
     request.dry_run = true;
     uses.count(&request, &verdict, now());

@@ -219,7 +219,7 @@ async fn concurrent_requests_are_admitted_exactly_up_to_the_limit() {
             let names = verdict
                 .warnings
                 .iter()
-                .filter(|it| it.contains("was admitted and has not been observed yet"));
+                .filter(|it| it.plain().contains("was admitted and has not been observed yet"));
             assert_eq!(names.count(), LIMIT, "{:?}", verdict.warnings);
         }
     }
@@ -613,7 +613,7 @@ async fn step_inherits_deadline_of_reserved_but_unobserved_workflow() {
     let during_outage = admit(&ledgers, &view, &by(tool), now()).await;
     assert_eq!(first_reason(&during_outage), "DurationMissing");
     let mut warnings = during_outage.warnings.iter();
-    assert!(warnings.any(|it| it.contains("etcd is unavailable")));
+    assert!(warnings.any(|it| it.plain().contains("etcd is unavailable")));
     *store.unavailable.lock().unwrap() = false;
     let workflow = Request::create(object(workflow), User::named("engineer"));
     let verdict = admit(&ledgers, &view, &workflow, now()).await;

@@ -96,8 +96,8 @@ impl Shop {
     #[track_caller]
     fn assert_remedy(&self, object: &Value, reason: &str, field: &str, advice: &str) {
         let violation = self.violation(object, reason);
-        let fits = violation.field.ends_with(field) && violation.remedy.contains(advice);
-        assert!(fits, "at {}: {}", violation.field, violation.remedy);
+        let fits = violation.field.ends_with(field) && violation.remedy.plain().contains(advice);
+        assert!(fits, "at {}: {}", violation.field, violation.remedy.plain());
     }
 
     /// Returns the number of pods that an object can hit at once.
@@ -107,7 +107,7 @@ impl Shop {
 
     fn warns(&self, object: &Value, text: &str) -> bool {
         let warnings = self.judge(object).warnings;
-        warnings.iter().any(|it| it.contains(text))
+        warnings.iter().any(|it| it.plain().contains(text))
     }
 }
 

@@ -40,7 +40,9 @@ fn objects_of_unsupported_tools_are_denied() {
     ] {
         let violation = Shop::new().violation(&drill_object(api_version, kind), "Unresolvable");
         assert!(violation.message.contains("does not understand"), "{kind}");
-        assert!(violation.remedy.contains("Unresolvable, EffectDenied and DurationMissing"));
+        assert!(
+            violation.remedy.plain().contains("Unresolvable, EffectDenied and DurationMissing")
+        );
     }
     let measurement = drill_object("chaosmeta.io/v1alpha1", "CommonMeasure");
     assert_eq!(Shop::new().reasons(&measurement), ALLOWED);

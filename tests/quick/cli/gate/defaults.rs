@@ -91,12 +91,15 @@ fn watching_still_warns_of_a_loss_of_data() {
 
     let deletion = world.delete("Cluster", "orders");
     assert_eq!(deletion.decision, Decision::Allow);
-    let warnings = deletion.warnings.join("\n");
+    let warnings = deletion.warning_lines().join("\n");
     assert!(warnings.contains("only watches, and would deny this"), "{warnings}");
     assert!(warnings.contains("orders"), "{warnings}");
 
     let chaos = world.create(&kill(&json!({})));
-    assert!(chaos.warnings.iter().all(|warning| !warning.contains("only watches")), "{chaos:?}");
+    assert!(
+        chaos.warnings.iter().all(|warning| !warning.plain().contains("only watches")),
+        "{chaos:?}"
+    );
 }
 
 #[test]

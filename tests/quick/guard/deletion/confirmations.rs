@@ -34,7 +34,7 @@ fn deletion_with_a_backup_says_how_much_is_lost() {
     let verdict = World::cnpg(2).backed_up(NOW, &json!({})).delete("Cluster", "orders");
     assert_ne!(verdict.decision, Decision::Deny);
     assert!(
-        verdict.warnings.iter().any(|warning| warning.contains("writes")),
+        verdict.warnings.iter().any(|warning| warning.plain().contains("writes")),
         "{}",
         verdict.explain()
     );

@@ -1,5 +1,6 @@
 //! Requests that take a guard, or its records, away.
 
+use firebreak::base::advice::Advice;
 use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
@@ -29,10 +30,10 @@ fn own_crd(plural: &str) -> Value {
 
 #[track_caller]
 fn assert_warns(verdict: &Verdict, expected: &[&str]) {
-    let warnings: Vec<&str> = verdict
+    let warnings: Vec<String> = verdict
         .warnings
         .iter()
-        .map(String::as_str)
+        .map(Advice::plain)
         .filter(|warning| warning.starts_with("this "))
         .collect();
     assert!(verdict.decision != Decision::Deny, "{}", verdict.explain());
@@ -90,7 +91,8 @@ fn records_of_kept_volumes_need_a_confirmation_under_the_edition() {
         [world.judge(&deletion(&confirmed)), World::cnpg(3).and(volume).judge(&deletion(&crd))]
     {
         assert!(
-            verdict.decision != Decision::Deny && verdict.warnings[0].contains("shop/carts-1"),
+            verdict.decision != Decision::Deny
+                && verdict.warnings[0].plain().contains("shop/carts-1"),
             "{verdict:?}"
         );
     }

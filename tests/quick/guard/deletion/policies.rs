@@ -25,7 +25,7 @@ fn backup_must_be_recent_and_outlive_the_request() {
     let allowed = at("2026-11-20T08:00:00Z").delete("Cluster", "orders");
     assert_allowed(&allowed);
     assert!(
-        allowed.warnings[0].contains("the latest backup of Cluster shop/orders is from"),
+        allowed.warnings[0].plain().contains("the latest backup of Cluster shop/orders is from"),
         "{:?}",
         allowed.warnings
     );
@@ -124,11 +124,15 @@ fn enforcement_and_selectors_work_as_for_other_limits() {
     };
     let warned = under(json!({"enforcement": "Warn"}));
     assert_eq!(warned.decision, Decision::Warn);
-    assert!(warned.warnings[0].starts_with("DeletionWithoutBackup"), "{:?}", warned.warnings);
+    assert!(
+        warned.warnings[0].plain().starts_with("DeletionWithoutBackup"),
+        "{:?}",
+        warned.warnings
+    );
     let audited = under(json!({"enforcement": "Audit"}));
     assert!(
         audited.explain().contains("a policy in Audit mode would deny it")
-            && audited.warnings[0].contains("only watches")
+            && audited.warnings[0].plain().contains("only watches")
     );
     assert_allowed(&under(json!({"protects": {"namespaces": ["other"]}})));
     assert!(under(json!({"deletions": null, "limits": {"protected": true}})).passed.is_some());
@@ -272,6 +276,6 @@ fn admitted_deletion_names_a_drill_that_failed() {
         .and(in_shop("firebreak.dev/v1alpha1", "RestoreTest", "orders", &spec))
         .delete("Cluster", "orders");
     assert_allowed(&verdict);
-    let warnings = verdict.warnings.join("\n");
+    let warnings = verdict.warning_lines().join("\n");
     assert!(warnings.contains("restore drill strict-2 failed"), "{warnings}");
 }

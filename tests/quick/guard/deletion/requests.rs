@@ -50,7 +50,11 @@ fn what_keeps_the_data_is_allowed() {
     let cluster = world.get("Cluster", "orders");
     let orphaned = world.judge(&orphaning(deletion(&cluster)));
     assert_allowed(&orphaned);
-    assert!(orphaned.warnings[0].contains("this keeps the data"), "{:?}", orphaned.warnings);
+    assert!(
+        orphaned.warnings[0].plain().contains("this keeps the data"),
+        "{:?}",
+        orphaned.warnings
+    );
 
     let finalized = deletion(&merged(cluster, &json!({"metadata": {"finalizers": ["orphan"]}})));
     assert_allowed(&world.judge(&finalized));
@@ -68,7 +72,7 @@ fn what_keeps_the_data_is_allowed() {
         let verdict = retained.delete(kind, name);
         assert_allowed(&verdict);
         assert!(
-            kind != CLAIM || verdict.warnings.concat().contains("retained"),
+            kind != CLAIM || verdict.warning_lines().concat().contains("retained"),
             "{:?}",
             verdict.warnings
         );
@@ -267,7 +271,7 @@ fn stale_cache_still_guards_a_resource_and_says_what_it_cannot_judge() {
     let confirmed = annotated(namespace, &json!({super::world::CONFIRM: "unchecked"}));
     let namespace = judge(&view, &deletion(&confirmed));
     assert_allowed(&namespace);
-    assert!(namespace.warnings[0].contains("could not check"), "{:?}", namespace.warnings);
+    assert!(namespace.warnings[0].plain().contains("could not check"), "{:?}", namespace.warnings);
 }
 
 #[test]

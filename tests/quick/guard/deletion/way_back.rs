@@ -29,7 +29,7 @@ fn promise(world: &World) -> String {
     let confirmed = json!({"metadata": {"annotations": super::world::confirmation("db,orders")}});
     let verdict = world.clone().with("Namespace", "shop", &confirmed).delete("Namespace", "shop");
     assert_allowed(&verdict);
-    verdict.warnings.join("\n")
+    verdict.warning_lines().join("\n")
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn deletion_of_the_only_claim_names_undelete_without_a_promise() {
     let world = plain("mysql", 1).with("PersistentVolumeClaim", "data-db-0", &confirmed);
     let verdict = world.delete("PersistentVolumeClaim", "data-db-0");
     assert_allowed(&verdict);
-    let warnings = verdict.warnings.join("\n");
+    let warnings = verdict.warning_lines().join("\n");
     assert!(warnings.contains("`firebreak undelete shop/db` says how"), "{warnings}");
 }
 

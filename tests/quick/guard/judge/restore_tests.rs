@@ -82,7 +82,7 @@ fn denial(cluster: &ClusterCache) -> Option<String> {
     let mut violations = verdict(cluster, &limit).violations.into_iter();
     let found = violations.find(|it| it.reason == Reason::RestoreTestStale)?;
     assert_eq!(found.limit, "database.backup.maxRestoreTestAge");
-    Some(format!("{}; {}", found.message, found.remedy))
+    Some(format!("{}; {}", found.message, found.remedy.plain()))
 }
 
 #[test]

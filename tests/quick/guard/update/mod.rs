@@ -105,7 +105,7 @@ fn assert_silent(verdict: &Verdict) {
 
 #[track_caller]
 fn assert_warned(verdict: &Verdict, expected: &str) {
-    let is_said = verdict.warnings.iter().any(|warning| warning.contains(expected));
+    let is_said = verdict.warnings.iter().any(|warning| warning.plain().contains(expected));
     assert!(
         verdict.decision != Decision::Deny && is_said,
         "expected {expected:?} in:\n{}{:?}",

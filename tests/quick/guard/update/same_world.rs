@@ -52,8 +52,8 @@ pub(super) fn declared(resource: &Value) -> View {
 
 /// Returns the decision, and each effect that a verdict names, without the subject of its sentence.
 fn answer(verdict: &Verdict) -> (Decision, Vec<String>) {
-    let sentences =
-        verdict.violations.iter().map(|violation| &violation.message).chain(&verdict.warnings);
+    let warnings = verdict.warning_lines();
+    let sentences = verdict.violations.iter().map(|violation| &violation.message).chain(&warnings);
     let effects = sentences.filter_map(|sentence| {
         sentence.strip_prefix("the update ").or(sentence.strip_prefix("this "))
     });

@@ -5,7 +5,7 @@ use firebreak::base::object::Object;
 use firebreak::base::request::{Operation, Request, User};
 use firebreak::cli::inputs::examples::now;
 use firebreak::guard::blast::reaches;
-use firebreak::guard::judge::{Decision, applied_policies, judge};
+use firebreak::guard::judge::{Decision, judge};
 use firebreak::guard::ledger::{build_reservation, ledgers_for_verdict};
 use firebreak::guard::policy::{PolicySet, Violation};
 use firebreak::model::inventory::{Inventory, Origin, find_live, may_inject};
@@ -198,7 +198,7 @@ fn harmless_owned_job_is_neither_measured_nor_reserved() {
     let policies = policy_with_limits(&json!({"minHealthy": 3}));
     let verdict = judge(&world, &policies, &request, now());
     assert_eq!(verdict.decision, Decision::Allow, "{}", verdict.explain());
-    assert!(applied_policies(&verdict, &request, &world, &policies, now()).is_empty());
+    assert!(verdict.policies.is_empty());
     assert!(build_reservation(&request, &verdict, &world, now()).is_none());
 }
 

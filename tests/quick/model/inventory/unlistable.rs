@@ -74,7 +74,7 @@ fn unlistable_kind_never_blocks_the_eviction_of_a_healthy_replica() {
         evict(&unknown, "docs-2")
             .warnings
             .iter()
-            .any(|warning| warning.contains("firebreak doctor"))
+            .any(|warning| warning.plain().contains("firebreak doctor"))
     );
 }
 

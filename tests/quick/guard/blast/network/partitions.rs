@@ -111,11 +111,11 @@ fn remedy_for_a_primary_that_is_cut_off_from_its_replicas_removes_the_violation(
         for syntax in TOOLS {
             let fewer =
                 "select at most 1 replica and no other pod, so that pg-0 still reaches a majority";
-            assert_eq!(remedy(syntax, pods, "pg-0").unwrap(), fewer, "{syntax:?}");
+            assert_eq!(remedy(syntax, pods, "pg-0").unwrap(), fewer.into(), "{syntax:?}");
             assert_eq!(remedy(syntax, &["pg-1"], "pg-0"), None, "{syntax:?}");
         }
         let allow = r#"add the ingress rule {from: [{podSelector: {matchLabels: {app: "pg"}}}]}"#;
-        assert_eq!(remedy(Syntax::NetworkPolicy, pods, "pg-0").unwrap(), allow);
+        assert_eq!(remedy(Syntax::NetworkPolicy, pods, "pg-0").unwrap(), allow.into());
         assert_eq!(remedy(Syntax::NetworkPolicy, pods, "web-0"), None);
     }
 }

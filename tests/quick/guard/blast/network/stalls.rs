@@ -10,7 +10,7 @@ const ALL_TRAFFIC: [&str; 0] = [];
 
 fn stalls(verdict: &Verdict) -> bool {
     let messages = verdict.violations.iter().map(|found| &found.message);
-    messages.chain(&verdict.warnings).any(|text| text.contains("can stall"))
+    messages.chain(&verdict.warning_lines()).any(|text| text.contains("can stall"))
 }
 
 /// Returns the reasons for which the default policies deny an object.

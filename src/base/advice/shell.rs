@@ -5,7 +5,7 @@ use shlex::Quoter;
 /// Quotes an argument for a shell, if necessary.
 pub(crate) fn shell_quote(text: &str) -> String {
     // `shlex` would quote `key=value` and `--flag=value`, although `=` is special only in a command's first word.
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./=".contains(letter);
+    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./=,:".contains(letter);
     if !text.is_empty() && text.chars().all(is_plain) {
         return text.to_owned();
     }
@@ -27,8 +27,8 @@ mod tests {
     fn only_words_with_special_characters_are_quoted() {
         for (word, quoted) in [
             ("firebreak.dev/confirm=orders", "firebreak.dev/confirm=orders"),
-            ("--now=2027-01-04T12:00:00Z", "'--now=2027-01-04T12:00:00Z'"),
-            ("https://example.com", "'https://example.com'"),
+            ("--now=2027-01-04T12:00:00Z", "--now=2027-01-04T12:00:00Z"),
+            ("https://example.com/?a", "'https://example.com/?a'"),
             ("app=a b", "'app=a b'"),
             (r#"{"spec":{}}"#, r#"'{"spec":{}}'"#),
             (r#"{"note":"\"a\""}"#, r#"'{"note":"\"a\""}'"#),
