@@ -39,7 +39,7 @@ impl From<Output> for CommandOutput {
 }
 
 /// Returns the path of the binary. cargo names it only to the tests of its own package.
-fn binary() -> PathBuf {
+pub(crate) fn binary() -> PathBuf {
     let beside_the_tests = || std::env::current_exe().unwrap().with_file_name("../firebreak");
     option_env!("CARGO_BIN_EXE_firebreak").map_or_else(beside_the_tests, PathBuf::from)
 }

@@ -29,9 +29,6 @@ pub(crate) const NO_MATCHING_PODS: &str =
 pub(crate) const PODS_NOT_IN_FILES: &str =
     "it targets pods that are not in the files, so its worst case is unknown";
 
-/// Maximum length of a warning that the API server does not truncate, in characters.
-const MAX_WARNING_CHARS: usize = 256;
-
 /// Maximum number of pods that are named in a witness.
 const MAX_WITNESS_PODS: usize = 5;
 

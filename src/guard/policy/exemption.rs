@@ -530,13 +530,13 @@ mod tests {
         assert_eq!(evaluate_as(other, &Value::Null).0, None);
         let (by, remedy) = evaluate_as(TOOL, &json!({"allow": ["group:dba"]}));
         assert_eq!(by, None);
-        assert!(remedy.plain().contains(TOOL), "{remedy:?}");
+        assert!(remedy.contains(TOOL), "{remedy}");
         let both = json!({"allow": ["group:dba", TOOL]});
         assert_eq!(evaluate_as(TOOL, &both).0.as_deref(), Some("drill"));
         // Files have no user.
         assert_eq!(evaluate_as("", &Value::Null).0.as_deref(), Some("drill"));
         let (_, remedy) = evaluate_as("", &json!({"allow": ["group:dba"]}));
-        assert!(!remedy.plain().contains("Exemption"), "{remedy:?}");
+        assert!(!remedy.contains("Exemption"), "{remedy}");
     }
 
     #[test]

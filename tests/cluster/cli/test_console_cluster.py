@@ -89,7 +89,7 @@ def test_verdicts_denials_and_live_chaos_appear_without_a_reload(page: Page, con
     until("chaos to be admitted", lambda: run(*create, stdin=CHAOS.replace("MODE", "one")))
     expect(page.get_by_role("row", name="typed")).to_contain_text("Live")
     expect(page.get_by_role("row", name="typed").locator(".creator")).to_have_text(HOSTILE)
-    stricter = '--patch={"spec": {"limits": {"maxDuration": "1m"}}}'
+    stricter = '--patch={"spec": {"onBreach": "Report", "limits": {"maxDuration": "1m"}}}'
     run(*KUBECTL, "patch", "blastradiuspolicy", "guarded", "--type=merge", stricter)
     expect(page.get_by_role("row", name="typed")).to_contain_text("DurationExceeded")
 

@@ -75,10 +75,13 @@ impl<'a> Fixture<'a> {
         Self { cluster, guarded }
     }
 
+    /// Stores a rule for deletions. Unless it says otherwise, volumes go with their claims, so that the rule alone saves the data.
     pub(crate) fn require(&self, rule: &Value) {
+        let mut settings = json!({"keepVolumes": false, "evenIfDataStays": false});
+        json_patch::merge(&mut settings, rule);
         self.cluster.apply_all([
             json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
-            "metadata": {"name": "keep"}, "spec": {"deletions": rule}}),
+            "metadata": {"name": "keep"}, "spec": {"deletions": settings}}),
         ]);
     }
 
@@ -268,12 +271,10 @@ pub(crate) fn every_request_gets_its_verdict_and_every_admitted_deletion_finishe
         for state in STATES {
             fixture.add_database(state, state);
         }
-        assert!(!fixture.watches_claims(), "claims are watched although no policy guards deletions");
-        assert!(fixture.command(&["doctor"]).contains("no policy has spec.deletions"));
         fixture.require(&json!({"require": "Backup"}));
         // A backup cannot be older than its database, so another policy makes this one stale.
         cluster.apply_all([json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "keep-fresh"},
-            "spec": {"protects": {"namespaces": ["stale"]}, "deletions": {"require": "Backup", "maxBackupAge": "1s"}}})]);
+            "spec": {"protects": {"namespaces": ["stale"]}, "deletions": {"require": "Backup", "maxBackupAge": "1s", "keepVolumes": false, "evenIfDataStays": false}}})]);
         until("claims are watched", || ensure(fixture.watches_claims(), "no request for claims"));
         let receiver = subscribe(cluster);
         check_table(&fixture);

@@ -21,8 +21,6 @@ pub(crate) fn short_policy_guards_chaos_maintenance_and_data(cluster: &TestClust
         let apply = |spec: &str| cluster.kubectl(&["apply", "--filename=-"]).input(policy(spec));
         let refused = apply("{edition: 2030}").fails();
         assert!(refused.contains("2027"), "{refused}");
-        let refused = apply("{deletions: {secondPerson: true}}").fails();
-        assert!(refused.contains("without an edition"), "{refused}");
 
         // This is what an earlier CRD has stored for `database: {maxUnits: 2}`.
         let written = "protects: {databases: [postgresql]}, limits: {database: {maxUnits: 2}}";

@@ -9,6 +9,7 @@ use crate::support::sandbox::ensure;
 pub(crate) fn removal_of_a_guard_warns_notifies_and_fails_the_doctor(cluster: &TestCluster) {
     cluster.with_temporary_cluster(|cluster| {
         let fixture = Fixture::start(cluster);
+        cluster.apply(include_str!("../../../manifests/volumes.yaml"));
         cluster.apply(POLICY);
         add_guarded_etcd(&fixture, "votes");
         let receiver = subscribe(cluster);

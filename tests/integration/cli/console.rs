@@ -19,8 +19,11 @@ pub(crate) struct Console {
 
 impl Console {
     pub(crate) fn start(arguments: &[&str]) -> Self {
-        let mut command = firebreak_command(arguments);
-        let mut process = command.current_dir(root()).stdout(Stdio::piped()).spawn().unwrap();
+        Self::spawn(firebreak_command(arguments).current_dir(root()))
+    }
+
+    pub(super) fn spawn(command: &mut std::process::Command) -> Self {
+        let mut process = command.stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(process.stdout.as_mut().unwrap()).lines();
         let line = lines.next().unwrap().unwrap();
         let parts: Vec<&str> = line.split('/').collect();
@@ -64,7 +67,7 @@ impl Console {
         (response[9..12].parse().unwrap(), response)
     }
 
-    fn get(&self, path: &str) -> (u16, String) {
+    pub(super) fn get(&self, path: &str) -> (u16, String) {
         self.send(&format!("GET /{}/{path}", self.token), &[("Host", &self.host)], "")
     }
 

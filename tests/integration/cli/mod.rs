@@ -28,6 +28,7 @@ pub(crate) mod plugin;
 pub(crate) mod policy_mistakes;
 pub(crate) mod policy_review;
 pub(crate) mod policy_tests;
+mod printed_commands;
 pub(crate) mod profiles;
 mod pseudonyms;
 mod honest_reports;

@@ -7,5 +7,6 @@ mod drains;
 mod findings;
 mod fixes;
 mod manifests;
+mod outages;
 mod signal;
 mod volumes;

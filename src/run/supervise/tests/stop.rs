@@ -8,6 +8,7 @@ use super::{
     paused, recorded, schedule, with_spec, with_status, workflow,
 };
 use crate::api::stop::{StopState, StoppedObject};
+use crate::base::advice::Command;
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, judge};
 use crate::guard::policy::{PolicySet, Reason};
