@@ -2285,6 +2285,12 @@ spec:
                     apiVersion:
                       description: API version of the object.
                       type: string
+                    arguments:
+                      description: >-
+                        The arguments of that command, from which a client writes it for its own
+                        context.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     command:
                       description: Command that ends it, unless it has stopped or only its tool can go on.
                       type: string
@@ -6492,6 +6498,10 @@ spec:
                       items:
                         type: string
                       type: array
+                    remedy:
+                      description: What the denial of the last request advised, unless that was too long to keep.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     user:
                       description: Name of the user.
                       type: string

@@ -171,6 +171,12 @@ spec:
                     apiVersion:
                       description: API version of the object.
                       type: string
+                    arguments:
+                      description: >-
+                        The arguments of that command, from which a client writes it for its own
+                        context.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     command:
                       description: Command that ends it, unless it has stopped or only its tool can go on.
                       type: string

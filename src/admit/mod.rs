@@ -219,7 +219,7 @@ fn admit_policy(
         context.alongside.iter().filter_map(|other| PolicySet::compile([*other]).ok()).collect();
     let known: Vec<&PolicySet> = pending.iter().chain([context.policies]).collect();
     let lints = lint(object, &known, context.inventory);
-    verdict.warnings.extend(lints.into_iter().map(|lint| lint.message.into()));
+    verdict.warnings.extend(lints.into_iter().map(|lint| lint.message));
     verdict
 }
 

@@ -17,6 +17,7 @@ mod dependencies;
 mod volumes;
 mod restarts;
 mod backups;
+mod backup_stores;
 mod budgets;
 mod faults;
 mod stakes;

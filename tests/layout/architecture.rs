@@ -14,7 +14,7 @@ const IO_LAYER: &[&str] = &["src/cluster/", "src/server/", "src/cli/", "src/main
 /// Files that implement an I/O trait over an in-memory string.
 const IN_MEMORY_IO: &[&str] = &["src/base/yaml/json.rs"];
 /// Paths that define firebreak's CRD types.
-const CRD_TYPES: &[&str] = &["src/api/"];
+const SCHEMA_USERS: &[&str] = &["src/api/", "src/base/advice/stored.rs"];
 /// Paths that may use Kubernetes types: the CRD types and the API client code.
 const KUBE_USERS: &[&str] = &[
     "src/cli/inputs/live_runs.rs",
@@ -32,6 +32,8 @@ const SERDE_USERS: &[&str] = &[
     "src/admit/ping.rs",
     "src/api/",
     "src/guard/policy/read.rs",
+    "src/guard/judge/basis.rs",
+    "src/base/advice/",
     "src/base/yaml/json.rs",
     "src/cluster/k8s/",
     "src/server/recording/",
@@ -234,13 +236,13 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     ),
     ("rustls", TLS_USERS),
     ("rusty_s3", &["src/server/controller/backup/bucket.rs"]),
-    ("schemars", CRD_TYPES),
+    ("schemars", SCHEMA_USERS),
     ("semver", &["src/cel/functions/versions.rs"]),
     ("serde", SERDE_USERS),
     ("serde_saphyr", &["src/cli/terminal/", "src/cli/commands/"]),
     ("serde_json", &["src/"]),
     ("serde_path_to_error", &["src/cli/commands/test/yaml.rs", "src/guard/policy/read.rs"]),
-    ("shlex", &["src/base/shell.rs"]),
+    ("shlex", &["src/base/advice/"]),
     ("similar", &["src/cli/report/backup_defaults.rs"]),
     ("siphasher", &["src/base/pseudonymize/digest.rs"]),
     ("stacker", &["src/cel/stack.rs"]),

@@ -63,8 +63,8 @@ impl Advice {
     }
 
     /// Returns the edit that gives a field of a manifest a value.
-    pub(crate) fn edit(field: impl Into<String>, value: impl ToString) -> Self {
-        Self(vec![Part::Edit { field: field.into(), value: value.to_string() }])
+    pub(crate) fn edit(field: impl Into<String>, value: impl Into<String>) -> Self {
+        Self(vec![Part::Edit { field: field.into(), value: value.into() }])
     }
 
     /// Returns steps that each start on a new line.

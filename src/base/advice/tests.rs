@@ -67,7 +67,7 @@ fn files_answer_what_they_can_and_never_stand_for_the_current_context() {
 #[test]
 fn steps_have_a_layout_for_each_medium() {
     let steps = Advice::run("confirm that", command!("kubectl annotate pod/a a=b"))
-        .and(advice!["or set ", Advice::edit("spec.size", 3)]);
+        .and(advice!["or set ", Advice::edit("spec.size", "3")]);
 
     assert_eq!(steps.plain(), "confirm that\n  kubectl annotate pod/a a=b\nor set `spec.size: 3`");
     assert_eq!(

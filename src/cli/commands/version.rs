@@ -71,7 +71,7 @@ impl VersionArgs {
                 &json!({"version": report::VERSION, "client": {"version": CLIENT_VERSION}, "server": found}),
             )?,
             (Format::Text, Some(server)) => {
-                write!(out, "{}", sanitize_text(&server.text(&self.live.destination())))?
+                write!(out, "{}", sanitize_text(&server.text(&self.live.destination())))?;
             }
             (Format::Text, None) => {}
         }

@@ -67,7 +67,7 @@ fn command_line(state: &State<'_, '_>, words: &str, values: Rest<String>) -> Str
     let destination = state.lookup("destination").and_then(|value| {
         serde_json::from_value::<Destination>(serde_json::to_value(value).ok()?).ok()
     });
-    let command = Command::default().args(words.split(' ')).args(values.iter());
+    let command = Command::default().args(words.split(' ')).args(values.0);
     command.line(&destination.unwrap_or_default())
 }
 

@@ -228,14 +228,13 @@ impl Case<'_> {
                     format!("two people must agree to the loss of {group}, and {who}"),
                 )
             }
+            Requirement::Confirmation if loss.keeps_data() => {
+                (Reason::DeletionUnconfirmed, REQUIRE, "the deletion is not confirmed".to_owned())
+            }
             Requirement::Confirmation => (
                 Reason::DeletionUnconfirmed,
                 REQUIRE,
-                if loss.keeps_data() {
-                    "the deletion is not confirmed".to_owned()
-                } else {
-                    format!("the loss is not confirmed; {backup}")
-                },
+                format!("the loss is not confirmed; {backup}"),
             ),
             Requirement::Backup => (Reason::DeletionWithoutBackup, REQUIRE, backup),
         };

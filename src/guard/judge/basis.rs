@@ -90,6 +90,8 @@ impl fmt::Display for Pass {
             write!(f, "{label}, and no chaos")
         } else if *self == Self::NO_CHAOS.for_database(true) {
             write!(f, "{label}, except for the known harms of an update")
+        } else if self.kind == PassKind::NoDatabase {
+            f.write_str(self.reason)
         } else {
             write!(f, "{label}, {}", self.reason)
         }

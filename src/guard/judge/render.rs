@@ -20,6 +20,7 @@ const MAX_LISTED_IMPACTS: usize = 12;
 const EXAMPLES: usize = 3;
 /// The API server may cut a longer warning off.
 const MAX_WARNING_BYTES: usize = 255;
+const MAX_BYTES_OF_ALL_WARNINGS: usize = 4096;
 
 /// A violation, and every policy under which it is the same.
 pub(crate) struct MergedViolation<'v> {
@@ -285,8 +286,18 @@ impl Verdict {
     /// Returns the warnings as kubectl shows them.
     #[must_use]
     pub fn warning_lines(&self) -> Vec<String> {
-        let line = |warning: &Advice| warning.warning(MAX_WARNING_BYTES).replace(['\n', '\r'], " ");
-        self.warnings.iter().map(line).collect()
+        let lines = |limit| -> Vec<String> {
+            let texts = self.warnings.iter().map(|warning| warning.warning(limit));
+            texts.map(|text| text.replace(['\n', '\r'], " ")).collect()
+        };
+
+        // The API server cuts warnings only if they are too long together, and may then cut a command in half.
+        let whole = lines(MAX_BYTES_OF_ALL_WARNINGS);
+        if whole.iter().map(String::len).sum::<usize>() < MAX_BYTES_OF_ALL_WARNINGS {
+            whole
+        } else {
+            lines(MAX_WARNING_BYTES)
+        }
     }
 
     /// Whether a warning only repeats a remedy, for a client that shows nothing but warnings.

@@ -129,7 +129,7 @@ impl<'a> Case<'a> {
         match harm.weight {
             Weight::Intent => {
                 weighed.warning =
-                    is_reported.then(|| Advice::from(self.sentence(harm)).and(&harm.safe_way))
+                    is_reported.then(|| Advice::from(self.sentence(harm)).and(&harm.safe_way));
             }
             // The gate shows a new confirmation by itself.
             Weight::Surprise(_) if is_confirmed && self.author != Author::Sender => {}

@@ -43,7 +43,7 @@ pub(super) const SETTINGS: Settings = Settings {
     without_standbys: Some(|| {
         advice![
             "set ",
-            Advice::edit("spec.patroni.dynamicConfiguration.synchronous_mode_strict", false)
+            Advice::edit("spec.patroni.dynamicConfiguration.synchronous_mode_strict", "false")
         ]
     }),
     vitals: Vitals {

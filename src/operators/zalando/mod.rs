@@ -53,7 +53,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         },
         synchronous: "`spec.patroni.synchronous_node_count`",
         without_standbys: Some(|| {
-            advice!["set ", Advice::edit("spec.patroni.synchronous_mode_strict", false)]
+            advice!["set ", Advice::edit("spec.patroni.synchronous_mode_strict", "false")]
         }),
         vitals: Vitals {
             memory_limit: Some("spec.resources.limits.memory"),

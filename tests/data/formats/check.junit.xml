@@ -28,7 +28,7 @@
                     at spec.value: reduce the value to 10 or less
 
   the request would be allowed with spec.value: "20"
-  for an exception, `firebreak exempt chaos shop --for 2h --reason TEXT --policy=policies '--now=2026-11-21T10:00:00Z'` prints an Exemption
+  for an exception, `firebreak exempt chaos shop --for 2h --reason TEXT --policy=policies --now=2026-11-21T10:00:00Z` prints an Exemption
 
   warning: MaxPodsExceeded (policy trial, limit maxPods): a blast radius of 6 pods exceeds the limit of 1
   warning: pods were inferred from manifests and assumed to be healthy</failure></testcase>
@@ -52,11 +52,11 @@
   warning: pods were inferred from manifests and assumed to be healthy</system-out></testcase>
   </testsuite>
   <testsuite name="shop/ledger.yaml" tests="2" failures="0" errors="0" skipped="2" time="0">
-    <testcase classname="shop/ledger.yaml" name="StatefulSet payments/ledger" time="0"><skipped message="no chaos object"/></testcase>
-    <testcase classname="shop/ledger.yaml" name="PodDisruptionBudget payments/ledger" time="0"><skipped message="no chaos object"/></testcase>
+    <testcase classname="shop/ledger.yaml" name="StatefulSet payments/ledger" time="0"><skipped message="no database, and no chaos"/></testcase>
+    <testcase classname="shop/ledger.yaml" name="PodDisruptionBudget payments/ledger" time="0"><skipped message="no database, and no chaos"/></testcase>
   </testsuite>
   <testsuite name="shop/orders.yaml" tests="1" failures="0" errors="0" skipped="1" time="0">
-    <testcase classname="shop/orders.yaml" name="PerconaXtraDBCluster shop/orders" time="0"><skipped message="no chaos object"/><system-out>PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; no BackupDefaults apply to this database</system-out></testcase>
+    <testcase classname="shop/orders.yaml" name="PerconaXtraDBCluster shop/orders" time="0"><skipped message="harmless, no chaos object"/><system-out>PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; no BackupDefaults apply to this database</system-out></testcase>
   </testsuite>
   <testsuite name="shop/values.yaml" tests="1" failures="0" errors="0" skipped="1" time="0">
     <testcase classname="shop/values.yaml" name="line 1" time="0"><skipped message="not a Kubernetes object"/></testcase>

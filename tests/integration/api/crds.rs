@@ -10,7 +10,9 @@ use serde_json::Value;
 use crate::support::command::firebreak_command;
 
 /// Fields that preserve unknown fields: chaos objects of any kind, and operator-specific sections.
-const FREE_FORM_FIELDS: [&str; 8] = [
+const FREE_FORM_FIELDS: [&str; 10] = [
+    "EmergencyStop.status.objects[].arguments",
+    "HistoryPage.spec.denials[].remedy",
     "ExperimentSuite.spec.steps[].experiment",
     "BlastLedger.spec.reservations[].object",
     "BackupDefaults.spec.overrides[]",

@@ -32,8 +32,8 @@ of 2 set by PodDisruptionBudget payments/ledger
 
 `firebreak explain BudgetExceeded` says more about a reason.
 policies: baseline-system, baseline (built in); production (from the repository)
-not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
-3 read: 1 denied, 0 allowed, 2 not judged
+no database, and no chaos: PodDisruptionBudget 1, StatefulSet 1
+3 read: 1 denied, 0 allowed, 2 no database
 ";
     assert_eq!(ended.out, expected);
     assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""));
@@ -167,7 +167,7 @@ fn readable_inputs_are_judged_despite_unreadable_ones() {
     let expected = [
         "half.yaml:1: PodChaos payments/kill-half is denied",
         "one.yaml:1: PodChaos payments/kill-one is allowed",
-        "4 read: 1 denied, 1 allowed (1 with warnings), 2 not judged, 2 unreadable",
+        "4 read: 1 denied, 1 allowed (1 with warnings), 2 no database, 2 unreadable",
     ];
     assert_output(&ended, 2, &expected);
 }

@@ -301,13 +301,7 @@ fn database_page_shows_missing_members_chaos_and_failures() {
     let ledger = console.text("database?name=percona/cluster1");
     assert_in_order(
         &ledger,
-        &[
-            "cluster1-pxc-2not ready on ",
-            "✕ Hit by live chaos",
-            "Replication lag",
-            "nightly-1",
-            "Stop",
-        ],
+        &["cluster1-pxc-2not ready", "✕ Hit by live chaos", "Replication lag", "nightly-1", "Stop"],
     );
     assert_eq!(ledger.matches("Hit by live chaos").count(), 1);
     let failed = console.text("database?name=cnpg-test/test-cluster");
@@ -346,7 +340,8 @@ fn what_if_offers_the_starting_points_that_fit_a_database() {
         ("kill-one", "Denied: PodChaos"),
         ("kill-replica", "Allowed: PodChaos"),
         ("kill-primary", "Denied: PodChaos"),
-        ("zone-outage", "Allowed: PodChaos"),
+        // The worst zone is that of the primary.
+        ("zone-outage", "Denied: PodChaos"),
         ("isolate-replica", "Allowed: NetworkChaos"),
         ("slow-replica", "Allowed: NetworkChaos"),
         ("stress-replica", "Allowed: StressChaos"),

@@ -218,7 +218,7 @@ fn helm_charts_of_a_kustomization_are_rendered_if_they_are_at_hand() {
     let rendered = inflate("name: drills, valuesInline: {role: primary}");
     assert_output(&rendered, 1, &["PrimaryAtRisk"]);
     assert!(!rendered.out.contains("is allowed"), "{}", rendered.describe());
-    let pull = "helm pull web --repo 'https://example.com' --version 1.0.0 --untar --untardir ./app/charts/web-1.0.0";
+    let pull = "helm pull web --repo https://example.com --version 1.0.0 --untar --untardir ./app/charts/web-1.0.0";
     assert_output(&inflate("name: web"), 2, &[pull]);
     assert_output(&inflate("name: drills, releaseName: --post-renderer=sh"), 2, &["for a flag"]);
 }

@@ -280,17 +280,10 @@ async fn replica_cluster_is_linked_only_on_evidence() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn command_without_a_context_gets_a_note_if_another_context_was_read() {
+async fn error_advises_a_command_for_the_context_that_was_read() {
     let fleet = Fleet::of_examples().await;
-    for (flags, has_note) in
-        [("--context=us", true), ("--context=eu", false), ("--context=us --output=json", false)]
-    {
-        let output = fleet.run(&format!("backups --deleted shop/db {flags}"), 2);
-        assert!(output.err.contains("`firebreak backups --deleted` lists all"), "{}", output.err);
-        let note = "note: add --context us to each command above";
-        assert_eq!(output.err.contains(note), has_note, "{flags}: {}", output.err);
+    for flag in ["--context=us", "--contexts=us"] {
+        let advice = "`firebreak backups --deleted --context us` lists all";
+        fleet.prints(&format!("backups --deleted shop/db {flag}"), 2, &[advice]);
     }
-    let without_advice = fleet.run("denials --audit --context=us", 0);
-    assert!(without_advice.out.contains("no audited denials"), "{}", without_advice.describe());
-    assert!(!without_advice.err.contains("add --context"), "{}", without_advice.err);
 }

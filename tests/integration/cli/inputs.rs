@@ -60,9 +60,9 @@ fn delete_review_is_not_judged() {
         &ended,
         0,
         &[
-            "not judged, a deletion: PodChaos 1",
-            "not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1",
-            "3 read: 0 denied, 0 allowed, 3 not judged",
+            "harmless, a deletion: PodChaos 1",
+            "no database, and no chaos: PodDisruptionBudget 1, StatefulSet 1",
+            "3 read: 0 denied, 0 allowed, 1 harmless, 2 no database",
         ],
     );
     shop.add("odd.yaml", &update_review().replace("operation: UPDATE", "operation: JUDGE"));
@@ -77,7 +77,7 @@ fn skipped_inputs_are_reported() {
     let expected = [
         "skipped, not Kubernetes objects: chart/values.yaml:1\n",
         "1 skipped",
-        "no chaos object: PodDisruptionBudget 1, Secret 1, StatefulSet 1",
+        "no chaos: PodDisruptionBudget 1, Secret 1, StatefulSet 1",
     ];
     for subcommand in ["check", "plan"] {
         let ended = shop.run(&[subcommand, "chart", "one.yaml", "world"]);

@@ -49,7 +49,10 @@ impl LiveCluster {
         let command = command.args(paths).args(user_args).args(cluster_args);
         let ended = CommandOutput::from(command.current_dir(self.dir.path()).output().unwrap());
         assert_eq!(ended.err, "");
-        let report = ended.json();
+
+        // Commands about a live cluster name it.
+        let report: Value =
+            serde_json::from_str(&ended.out.replace(" --kubeconfig kubeconfig", "")).unwrap();
         assert!(report["results"].as_array().unwrap().len() > 60, "{report}");
         report
     }

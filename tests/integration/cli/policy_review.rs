@@ -86,9 +86,9 @@ maxPods of policy production
   new/policy.yaml:4: limit maxPods of policy production: 2 denied, all also denied by limit \
 maxDuration of policy production
 
-not judged, no chaos object: PodDisruptionBudget 1, StatefulSet 1
+no database, and no chaos: PodDisruptionBudget 1, StatefulSet 1
 old to new: 3 compared: 1 newly denied, 1 newly allowed, 1 with different reasons, 0 unchanged, \
-2 not judged
+2 no database
 ";
     assert_eq!(ended.out, expected);
     assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""));
@@ -121,7 +121,7 @@ fn review_markdown_output() {
 ### Chaos policies: 0 newly denied, 1 newly allowed
 
 <code>old</code> to <code>new</code>: 2 compared: 0 newly denied, 1 newly allowed, 0 with different reasons, \
-1 unchanged, 2 not judged.
+1 unchanged, 2 no database.
 
 | object | before | after | why |
 |---|---|---|---|

@@ -171,7 +171,7 @@ fn unescape(html: &str) -> String {
 async fn pages_show_no_command_for_another_cluster() {
     let clusters = Clusters::start().await;
     let console = Console::spawn(clusters.firebreak("ui").current_dir(root()));
-    let link = Regex::new(r#"<a [^>]*href="([a-z][^":#]*)""#).unwrap();
+    let link = Regex::new(r#"<a [^>]*href="([a-z][^":]*)""#).unwrap();
     let code = Regex::new(r"<(?:code|pre)[^>]*>((?:kubectl|firebreak) [^<]*)<").unwrap();
 
     // The other parameters only sort and filter what a page has.
@@ -187,7 +187,9 @@ async fn pages_show_no_command_for_another_cluster() {
     while let Some(path) = waiting.pop() {
         if is_page(&path) && visited.insert(path.clone()) {
             let page = console.get(&path).1;
-            waiting.extend(link.captures_iter(&page).map(|found| unescape(&found[1])));
+            for found in link.captures_iter(&page) {
+                waiting.extend(unescape(&found[1]).split('#').next().map(str::to_owned));
+            }
             shown.extend(code.captures_iter(&page).map(|found| unescape(&found[1])));
         }
     }

@@ -68,7 +68,7 @@ fn budgets_of_longhorn_block_no_node() {
 #[test]
 fn backup_fix_begins_with_the_plugin() {
     let finding = finding("backup-fix-blocks-the-operator", "--world=world.yaml", "NoBackup");
-    assert!(finding["fix"].as_str().unwrap().starts_with("first install the Barman Cloud plugin"));
+    assert!(finding["fix"].as_str().unwrap().starts_with("install the Barman Cloud plugin"));
     assert_eq!(finding["changes"], json!([]));
 }
 

@@ -12,7 +12,7 @@ const AN_HOUR_AGO: &str = "2026-11-21T09:00:00Z";
 fn healthy() -> World {
     let mut world = World::with_postgres(&[0, 0, 0]);
     let spec = json!({"storage": {"size": "4Gi"}, "resources": {"limits": {"memory": "512Mi"}}});
-    world.patch("pg", &json!({"spec": spec, "status": {"currentPrimary": "pg-0"}}));
+    world.patch("pg", &json!({"spec": spec}));
     world
 }
 
@@ -59,7 +59,9 @@ fn follow(world: &mut World, reason: &str) {
 #[test]
 fn healthy_database_has_no_finding_about_an_outage() {
     let world = healthy();
-    for reason in ["NotServing", "Member", "WalExceeds", "SlotFills", "Certificate"] {
+    for reason in
+        ["NotServing", "MemberOut", "MemberKeeps", "WalExceeds", "SlotFills", "Certificate"]
+    {
         assert_eq!(world.findings(reason), [] as [Value; 0], "{reason}");
     }
     assert!(!beginning(&world, &["databases"]).contains("DOWN"));
@@ -104,7 +106,8 @@ fn kill_for_memory_counts_for_a_week_and_other_restarts_for_a_day() {
     ] {
         let mut world = healthy();
         restarted(&mut world, "pg-1", count, reason, time);
-        assert_eq!(world.reasons("Member"), expected, "{count} times {reason}, last at {time}");
+        let reasons = world.reasons("MemberOut") + &world.reasons("MemberKeeps");
+        assert_eq!(reasons, expected, "{count} times {reason}, last at {time}");
     }
 }
 

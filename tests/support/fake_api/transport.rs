@@ -38,7 +38,7 @@ impl FakeApi {
 
             // An administrator tells firebreak's requests from others by this header.
             let agent = request.header("user-agent").join(" ");
-            assert!(agent.starts_with("firebreak/"), "{agent}");
+            assert!(agent.starts_with("firebreak/") || agent.starts_with("kubectl/"), "{agent}");
 
             api.handle(request).await
         };

@@ -361,6 +361,10 @@ spec:
                       items:
                         type: string
                       type: array
+                    remedy:
+                      description: What the denial of the last request advised, unless that was too long to keep.
+                      type: object
+                      x-kubernetes-preserve-unknown-fields: true
                     user:
                       description: Name of the user.
                       type: string

@@ -9,7 +9,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::BackupsArgs;
-use crate::api::history::deletion::DeletionRecord;
+use crate::api::history::deletion::{DeletionRecord, RecordedBackup};
 use crate::base::advice::{AdvisedError, Destination, advice, command};
 use crate::base::calendar::format_age;
 use crate::base::object::escape_to_one_line;
@@ -114,14 +114,14 @@ impl BackupsArgs {
         found.sort_by_key(|record| std::cmp::Reverse(record.time));
         self.note_freed_volumes(&mut found);
         let found: Vec<&DeletionRecord> = found.iter().collect();
-        if let Some(name) = &self.name {
-            if found.is_empty() {
-                bail!(AdvisedError(advice![
-                    format!("no deletion of {name} is on record; "),
-                    command!("firebreak backups --deleted"),
-                    " lists all"
-                ]));
-            }
+        if let Some(name) = &self.name
+            && found.is_empty()
+        {
+            bail!(AdvisedError(advice![
+                format!("no deletion of {name} is on record; "),
+                command!("firebreak backups --deleted"),
+                " lists all"
+            ]));
         }
         // Without the history, only one namespace was searched, and perhaps not the one that the user means.
         ensure!(
@@ -234,6 +234,30 @@ fn table(
     text
 }
 
+fn how_to_restore(
+    backup: &RecordedBackup,
+    name: &str,
+    destination: &Destination,
+) -> anyhow::Result<Vec<String>> {
+    let mut lines = Vec::new();
+    if !backup.manifests.is_empty() {
+        let undelete = advice![
+            "Secrets exist, and apply this output. ",
+            command!("firebreak undelete {}", name),
+            " checks that, and adds its schedules."
+        ];
+        lines.push(format!(
+            "To restore the backup of {:.0} and the WAL that follows it, make sure that the namespace and the",
+            backup.time.0
+        ));
+        lines.push(undelete.text(destination));
+    } else if !backup.method.is_empty() {
+        lines.push(format!("To restore it, {}. These were its settings:", backup.method));
+        lines.extend(to_yaml(&backup.settings)?.lines().map(|line| format!("  {line}")));
+    }
+    Ok(lines)
+}
+
 /// Renders the records of one name as YAML comments, followed by the objects that restore the newest.
 fn details(
     records: &[&DeletionRecord],
@@ -270,53 +294,35 @@ fn details(
         .map(|record| record.uid.as_str());
     let is_ambiguous = lives.next().is_some_and(|latest| lives.any(|other| other != latest));
     if is_ambiguous {
-        lines.extend([
-            String::new(),
-            advice![
-                "Several databases had this name, and a later one may have started empty. ",
-                command!("firebreak undelete {}", name),
-                " lets you choose."
-            ]
-            .text(destination),
-        ]);
+        let note = advice![
+            "Several databases had this name, and a later one may have started empty. ",
+            command!("firebreak undelete {}", name),
+            " lets you choose."
+        ];
+        lines.extend([String::new(), note.text(destination)]);
     }
     // Its manifests have the name of the database, and would change the one that runs.
     let runs_again =
         records.iter().find(|record| !record.uid.is_empty()).is_some_and(|latest| is_back(latest));
     if runs_again {
-        lines.extend([
-            String::new(),
-            advice![
-                "It runs again. For its data at an earlier time, see ",
-                command!("firebreak restore {}", name),
-                "."
-            ]
-            .text(destination),
-        ]);
+        let note = advice![
+            "It runs again. For its data at an earlier time, see ",
+            command!("firebreak restore {}", name),
+            "."
+        ];
+        lines.extend([String::new(), note.text(destination)]);
     }
     let newest = records.iter().find_map(|record| record.backup.as_ref());
     let newest = newest.filter(|_| !is_ambiguous && !runs_again);
     let mut objects = String::new();
     if let Some(backup) = newest {
         lines.push(String::new());
-        if !backup.manifests.is_empty() {
-            lines.push(format!("To restore the backup of {:.0} and the WAL that follows it, make sure that the namespace and the", backup.time.0));
-            lines.push(
-                advice![
-                    "Secrets exist, and apply this output. ",
-                    command!("firebreak undelete {}", name),
-                    " checks that, and adds its schedules."
-                ]
-                .text(destination),
-            );
-        } else if !backup.method.is_empty() {
-            lines.push(format!("To restore it, {}. These were its settings:", backup.method));
-            lines.extend(to_yaml(&backup.settings)?.lines().map(|line| format!("  {line}")));
-        }
+        lines.extend(how_to_restore(backup, &name, destination)?);
         for manifest in &backup.manifests {
             objects.extend(["---\n", &to_yaml(manifest)?]);
         }
     }
+
     let comments = lines
         .iter()
         .map(|line| format!("# {}", escape_to_one_line(line)).trim_end().to_owned() + "\n");

@@ -44,6 +44,24 @@ pub(super) fn check_copies(observed: &Observation) -> Vec<Finding> {
     findings
 }
 
+/// Adds the steps that the status of a BackupDefaults lists, one on each line of `message`.
+fn with_prerequisites(finding: Finding, defaults: &Object, message: &str) -> Finding {
+    // The status has this command for a reader of the current context, so it is written again.
+    let enabling = enabling_step(defaults);
+    let stored = enabling.as_ref().map(|step| step.sentence(Destination::CURRENT));
+    let (own, others): (Vec<&str>, Vec<&str>) =
+        message.lines().partition(|line| stored.as_deref() == Some(line));
+
+    let wait = command!(
+        "kubectl wait --for=condition={} backupdefaults/{}",
+        PREREQUISITES_MET,
+        defaults.reference().name
+    );
+    let first = enabling.filter(|_| !own.is_empty()).unwrap_or_default();
+    let fix = first.next(Advice::run("once all of that is done, run", wait));
+    finding.details(others.into_iter().map(str::to_owned)).fix(fix)
+}
+
 fn check_defaults(defaults: &Object) -> Vec<Finding> {
     let name = format!("{KIND} {}", defaults.reference().name);
     let status: BackupDefaultsStatus = stored_runs::status(defaults);
@@ -64,26 +82,8 @@ fn check_defaults(defaults: &Object) -> Vec<Finding> {
     }
     let mut findings = Vec::new();
     if prerequisites.status != "True" {
-        // The status has this step for a reader of the current context.
-        let enabling = enabling_step(defaults);
-        let stored = enabling.as_ref().map(|step| step.sentence(Destination::CURRENT));
-        let is_stored = |line: &&str| stored.as_deref() == Some(line);
-        let enabling =
-            enabling.filter(|_| prerequisites.message.lines().any(|line| is_stored(&line)));
-        let others = prerequisites.message.lines().filter(|line| !is_stored(line));
-
-        let wait = command!(
-            "kubectl wait --for=condition={} backupdefaults/{}",
-            PREREQUISITES_MET,
-            defaults.reference().name
-        );
-        let fix =
-            enabling.unwrap_or_default().next(Advice::run("once all of that is done, run", wait));
-        findings.push(
-            warning(format!("{name} cannot add backups yet"))
-                .details(others.map(str::to_owned))
-                .fix(fix),
-        );
+        let finding = warning(format!("{name} cannot add backups yet"));
+        findings.push(with_prerequisites(finding, defaults, &prerequisites.message));
     }
     if !status.unprotected.is_empty() {
         let count = counted(status.unprotected.len(), "database");

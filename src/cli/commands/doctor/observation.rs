@@ -162,7 +162,10 @@ mod tests {
             text: &str,
         ) {
             let findings = diagnose(self);
-            let has_text = |it: &Finding| format!("{it:?}").contains(text);
+            let has_text = |it: &Finding| {
+                format!("{it:?}").contains(text)
+                    || it.fix.iter().any(|fix| fix.plain().contains(text))
+            };
             let is_expected =
                 |it: &Finding| it.check == check && it.status == status && has_text(it);
             assert!(findings.iter().any(is_expected), "{findings:#?}");

@@ -139,9 +139,11 @@ impl BackupDefaultsArgs {
         let verification = needs_verified_storage(&group.kind).then(|| {
             format!("  # firebreak writes a test object to the bucket before it lets PostgreSQL archive there.\n  annotations: {{{VERIFY_STORAGE}: \"true\"}}\n")
         });
+        let plan = command!("firebreak plan --backup --context --backup-defaults THIS_FILE");
+        let plan = plan.line(&self.database.scope.cluster.live.destination());
         format!(
             "# Databases of this kind that are created in this namespace without backups get these. For those that exist:
-#   firebreak plan --backup --context --backup-defaults THIS_FILE
+#   {plan}
 # BackupDefaults belong to no namespace, so the platform team has to apply this file first.
 apiVersion: firebreak.dev/v1alpha1
 kind: BackupDefaults

@@ -63,7 +63,8 @@ impl DrillArgs {
         let cron_jobs = self.database.list(&kind_ref("batch", "v1", "CronJob", namespace));
         let download = download(group, &cron_jobs.unwrap_or_default(), &inventory);
         let dump = dump_drill::draft(group, &name, download.as_ref(), &inventory);
-        let text = drill(group, &name, dump.as_ref());
+        let text =
+            drill(group, &name, dump.as_ref(), &self.database.scope.cluster.live.destination());
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
             let errors: Vec<String> = errors.iter().map(ToString::to_string).collect();
             anyhow!("failed to write a drill for {group}: {}", errors.join("; "))
@@ -136,7 +137,12 @@ impl DrillArgs {
 }
 
 /// Returns a SanctionedExperiment as YAML.
-fn drill(group: &Group, name: &str, dump: Option<&(&str, String)>) -> String {
+fn drill(
+    group: &Group,
+    name: &str,
+    dump: Option<&(&str, String)>,
+    destination: &Destination,
+) -> String {
     let method = RestoreMethod::of_operators().into_iter().find(|method| {
         let first = method.kinds().first();
         first.is_some_and(|(api_group, _, kind)| {
@@ -159,9 +165,10 @@ fn drill(group: &Group, name: &str, dump: Option<&(&str, String)>) -> String {
         unit => format!(", unit: {}", scalar(unit)),
     };
     let kind = format!("{}.{}", group.kind, group.api_group);
+    let start = command!("firebreak run {}/{} --wait", group.namespace, name).line(destination);
     format!(
         "# Each run restores the latest backup into a scratch instance, checks it, and deletes it. To start one:
-#   firebreak run {namespace}/{name} --wait
+#   {start}
 apiVersion: firebreak.dev/v1alpha1
 kind: SanctionedExperiment
 metadata:

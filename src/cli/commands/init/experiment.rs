@@ -26,9 +26,6 @@ const INTRODUCTION: &str = "\
 # No run of these experiments violates a policy, even one in Audit mode. Windows and intervals are
 # checked when a run starts. They need no chaos tool, and nothing runs until you start it.
 # Apply this file first, and then:
-#   firebreak run NAMESPACE/NAME --dry-run --wait
-#   firebreak run NAMESPACE/NAME --wait
-# To list more faults for one database, name it and add --library.
 ";
 
 const CHECKS: &str = "  # The run fails unless the target is healthy again in time.
@@ -109,7 +106,7 @@ impl ExperimentArgs {
                 policies: &policies,
                 application: self.application.as_deref(),
                 now,
-                destination: &self.judge.scope.cluster.destination(),
+                destination: &self.judge.scope.cluster.live.destination(),
             }
             .print(id, out);
         }
@@ -131,7 +128,17 @@ impl ExperimentArgs {
             print_diagnostic(&format!("the policies allow none of the experiments:\n  {causes}"));
             return Ok(Outcome::Denied);
         }
+
         write!(out, "{INTRODUCTION}")?;
+        for is_dry_run in [true, false] {
+            let run = command!("firebreak run NAMESPACE/NAME").switch("--dry-run", is_dry_run);
+            writeln!(
+                out,
+                "#   {}",
+                run.arg("--wait").line(&self.judge.scope.cluster.live.destination())
+            )?;
+        }
+        writeln!(out, "# To list more faults for one database, name it and add --library.")?;
         if !omitted.is_empty() {
             write!(out, "#\n# Left out:\n{}", comment_list(omitted.into_iter()))?;
         }

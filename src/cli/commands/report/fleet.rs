@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use super::{Report, ReportArgs, ReportFormat};
-use crate::cli::commands::risks::report_of;
+use crate::cli::commands::risks::RisksReport;
 use crate::cli::inputs::fleet::{Fleet, FleetCommand, Responses};
 use crate::cli::report::fleet::label_records;
 use crate::cli::report::{self, templates};
@@ -50,7 +50,14 @@ fn link_risks(responses: &mut Responses<Report>, now: Timestamp) {
             .chain(&unread)
             .collect();
         let namespace = report.data["namespace"].as_str().unwrap_or_default();
-        let mut risks = report_of(inventory, records, namespace, now, &others, destination);
+        let mut risks = serde_json::json!(RisksReport::of(
+            inventory,
+            records,
+            namespace,
+            now,
+            &others,
+            destination
+        ));
         label_records(&mut risks, &["findings"], cluster);
         report.data["risks"] = risks;
     }

@@ -12,7 +12,7 @@ use crate::api::policy::{EXEMPTION, GROUP};
 use crate::base::advice::Destination;
 use crate::base::identity::{self, APPROVER, AUTHOR};
 use crate::base::object::Object;
-use crate::cli::commands::risks::report_of;
+use crate::cli::commands::risks::RisksReport;
 use crate::cli::inputs::records::{DenialFilter, Records};
 use crate::cli::report::VERSION;
 use crate::model::assessment::{Assessment, NoBackup};
@@ -62,7 +62,7 @@ impl Period<'_> {
             "denialsKnown": !self.records.lacks_denials(),
             "totals": totals(&runs),
             "databases": self.databases(&runs),
-            "risks": report_of(self.inventory, self.records, self.namespace, self.until, &[], self.destination),
+            "risks": RisksReport::of(self.inventory, self.records, self.namespace, self.until, &[], self.destination),
             "scenarios": self.scenario_coverage(&runs),
             "denials": self.denials(),
             "exemptions": self.exemptions(),

@@ -38,8 +38,8 @@ use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::risk::{AcceptedRisk, Domain, Limits, Severity, linked_copies};
 pub(crate) use input::RiskInput;
 pub(crate) use new_risks::{Change as RiskChange, NewRisks};
+pub(crate) use report::RisksReport;
 use report::{ClusterSource, Selected};
-pub(crate) use report::{RisksReport, report_of};
 
 /// Arguments of `risks`.
 #[derive(Debug, Clone, Default, Args)]

@@ -5,7 +5,6 @@ use std::io::{self, Write};
 
 use jiff::Timestamp;
 use serde::Serialize;
-use serde_json::{Value, json};
 
 use super::in_cluster;
 use super::row::Row;
@@ -102,18 +101,6 @@ pub(super) fn runs_of(records: &Records) -> Result<Vec<&ReportedRun>, &str> {
         Some(gap) => Err(gap),
         None => Ok(records.history().into_iter().map(|(run, _)| run).collect()),
     }
-}
-
-/// Returns [`RisksReport::of`] as JSON.
-pub(crate) fn report_of(
-    inventory: &Inventory,
-    records: &Records,
-    namespace: &str,
-    now: Timestamp,
-    others: &[&Inventory],
-    destination: &Destination,
-) -> Value {
-    json!(RisksReport::of(inventory, records, namespace, now, others, destination))
 }
 
 impl<'i> RisksReport<'i> {

@@ -63,7 +63,7 @@ impl RunArgs {
             let run = self.create_run(&client).await?;
             let written = writeln!(out, "{run} created").and_then(|()| out.flush());
             written.inspect_err(|_| {
-                follow::warn_run_continues(&run, "was created", &self.live.destination())
+                follow::warn_run_continues(&run, "was created", &self.live.destination());
             })?;
             if !self.wait {
                 print_diagnostic(

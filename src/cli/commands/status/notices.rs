@@ -97,8 +97,13 @@ impl Notices {
         }
 
         match &self.outages {
-            None => "not checked: whether a database is down, because the databases could not be read\\n".to_owned(),
-            Some(outages) if outages.is_empty() && earlier.is_some() => "no database is known to be down\\n".to_owned(),
+            None => {
+                "not checked: whether a database is down, because the databases could not be read\n"
+                    .to_owned()
+            }
+            Some(outages) if outages.is_empty() && earlier.is_some() => {
+                "no database is known to be down\n".to_owned()
+            }
             Some(outages) => outages.iter().map(OutageReport::text).collect(),
         }
     }

@@ -387,7 +387,8 @@ mod tests {
         };
         assert_eq!(
             plain(&Table::default().render(&status, now())),
-            "EMERGENCY STOP incident: a fire\n\
+            "not checked: whether a database is down, because the databases could not be read\n\
+             EMERGENCY STOP incident: a fire\n\
              \x20 new chaos is denied until you run `firebreak resume --stop incident`; stopping: 1, stopped: 2\n\
              no chaos is known to be live, but some is not yet confirmed as stopped\n\
              NAMESPACE/NAME  EXPERIMENT  PHASE   OUTCOME  REASON     TARGETS  RECOVERY  AGE\n\

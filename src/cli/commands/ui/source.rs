@@ -200,7 +200,7 @@ impl Source {
         };
         // A page outlives the current context, so its commands always name one.
         let destination = access.with_context_name().destination();
-        Ok(Self { team, destination, ..Self::new(name, data) })
+        Ok(Self { destination, team, ..Self::new(name, data) })
     }
 
     /// Loads a world, with the policies that `check` would use in it.

@@ -27,6 +27,41 @@ fn rollback_step(plan: &Plan<'_>) -> Option<Advice> {
     ))
 }
 
+/// Returns what is left to do once the database runs.
+fn closing_steps(plan: &Plan<'_>, name: &str) -> Vec<Advice> {
+    let has_backup = plan.record.backup.is_some();
+    let mut steps = vec![if has_backup {
+        advice![
+            "Check your data, and that ",
+            command!("firebreak backups {}", name),
+            " shows a new backup."
+        ]
+    } else {
+        advice![
+            "Check your data. No backup of it is known, and ",
+            command!("firebreak risks {}", name),
+            " says how to get one."
+        ]
+    }];
+
+    if has_backup && plan.resource().is_some_and(gets_new_archive) {
+        steps.push(advice![
+            "Its backups go to a new path, so a restore reaches no time before that new backup. ",
+            "The earlier backups stay where ",
+            command!("firebreak backups --deleted {}", name),
+            " says."
+        ]);
+    }
+    if plan.spare > 0 {
+        steps.push(advice![
+            "Once you are sure, ",
+            command!("firebreak backups --volumes {}", name),
+            " says how to free its other volumes. It does not list those that you retain yourself."
+        ]);
+    }
+    steps
+}
+
 impl Undeleter<'_, '_> {
     pub(super) async fn next_steps(&self, plan: &Plan<'_>) -> String {
         let record = plan.record;
@@ -68,27 +103,8 @@ impl Undeleter<'_, '_> {
                 ));
             }
         }
-        steps.push(if record.backup.is_some() {
-            advice![
-                "Check your data, and that ",
-                command!("firebreak backups {}", name),
-                " shows a new backup."
-            ]
-            .text(&self.session.destination)
-        } else {
-            advice![
-                "Check your data. No backup of it is known, and ",
-                command!("firebreak risks {}", name),
-                " says how to get one."
-            ]
-            .text(&self.session.destination)
-        });
-        if record.backup.is_some() && plan.resource().is_some_and(gets_new_archive) {
-            steps.push(advice!["Its backups go to a new path, so a restore reaches no time before that new backup. The earlier backups stay where ", command!("firebreak backups --deleted {}", name), " says."].text(&self.session.destination));
-        }
-        if plan.spare > 0 {
-            steps.push(advice!["Once you are sure, ", command!("firebreak backups --volumes {}", name), " says how to free its other volumes. It does not list those that you retain yourself."].text(&self.session.destination));
-        }
+        let checks = closing_steps(plan, &name);
+        steps.extend(checks.iter().map(|step| self.session.text(step)));
         format!("\n{heading} Left to do:\n{}", numbered(&steps))
     }
 

@@ -44,7 +44,7 @@ fn state(chaos: &Value) -> StopState {
     match progress.state {
         StopState::Stopped => assert_eq!(progress.command, None),
         StopState::Stopping => {
-            assert_ne!(progress.command, Some(request.plain()), "already applied")
+            assert_ne!(progress.command, Some(request.plain()), "already applied");
         }
         StopState::NotStoppable => assert_eq!(progress.command, Some(request.plain())),
     }

@@ -229,7 +229,7 @@ impl Snapshot {
         );
         assert_eq!(
             assessment["needsAttention"],
-            finds(&["MembersDown", "ReportsUnhealthy"]),
+            finds(&["NotServing", "MembersDown", "ReportsUnhealthy"]),
             "{risks}"
         );
 
