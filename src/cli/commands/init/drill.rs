@@ -12,7 +12,7 @@ use super::dump_download::Download;
 use super::dump_drill;
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
-use crate::base::advice::Advice;
+use crate::base::advice::{Advice, Destination, command};
 use crate::base::object::Object;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{UniqueNames, scalar};
@@ -165,7 +165,8 @@ fn drill(
         unit => format!(", unit: {}", scalar(unit)),
     };
     let kind = format!("{}.{}", group.kind, group.api_group);
-    let start = command!("firebreak run {}/{} --wait", group.namespace, name).line(destination);
+    let start = command!("firebreak run {}/{} --wait", group.namespace, name);
+    let start = crate::base::object::escape_to_one_line(&start.line(destination));
     format!(
         "# Each run restores the latest backup into a scratch instance, checks it, and deletes it. To start one:
 #   {start}
@@ -187,7 +188,6 @@ spec:
         scalar(&group.namespace),
         scalar(kind.trim_end_matches('.')),
         scalar(&group.name),
-        namespace = crate::base::object::escape_to_one_line(&group.namespace),
     )
 }
 
@@ -199,7 +199,7 @@ pub(crate) fn drafted_drill(
 ) -> Option<RestoreSpec> {
     let download = download(group, cron_jobs, inventory).filter(|own| own.password.is_some());
     let dump = download.and_then(|own| dump_drill::draft(group, "copy", Some(&own), inventory));
-    let experiment = parse(&drill(group, "copy", dump.as_ref())).ok()?;
+    let experiment = parse(&drill(group, "copy", dump.as_ref(), Destination::CURRENT)).ok()?;
     let spec = RestoreSpec::deserialize(&experiment.value()["spec"]["native"]["restore"]).ok()?;
     let is_placeholder = spec.job.is_some() && dump.is_none();
     (!is_placeholder).then_some(spec)

@@ -12,6 +12,7 @@ use super::{JudgeArgs, comment_list};
 use crate::admit::obstacles::ineffective_fault;
 use crate::admit::{Context, admit};
 use crate::api::experiment::probe::SqlEngine;
+use crate::base::advice::command;
 use crate::base::request::{Request, User};
 use crate::chaos::ReferencedObjects;
 use crate::cli::terminal::Outcome;
