@@ -105,7 +105,7 @@ impl AuditContext<'_> {
         let violations = units.flat_map(|(id, unit)| self.backup_violations(id, unit));
         let violations: Vec<Violation> = violations.collect();
         if violations.is_empty() {
-            Verdict::passed(&request, Pass::NO_CHAOS.for_database(false))
+            Verdict::passed(&request, Pass::NO_CHAOS.of_database())
         } else {
             Verdict::of(&request, violations).by(Guard::Chaos)
         }

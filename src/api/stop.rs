@@ -166,7 +166,12 @@ impl StoppedObject {
     /// Writes its command for a reader of a report.
     pub(crate) fn address(&mut self, destination: &Destination) {
         let arguments = std::mem::take(&mut self.arguments).advice();
-        self.command = arguments.commands().next().map(|command| command.line(destination));
+        match arguments.commands().next() {
+            Some(command) => self.command = Some(command.line(destination)),
+            // A command that was stored only as text is right for the current context alone.
+            None if destination == Destination::CURRENT => {}
+            None => self.command = None,
+        }
     }
 
     pub(crate) fn reference(&self) -> ObjectRef {

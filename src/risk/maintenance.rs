@@ -93,6 +93,14 @@ impl Outage<'_> {
             consequence.add(Safety::Unknown, "it has volumes, and is not recognized as a database; if it is none, annotate it with `firebreak.dev/database: none`");
             return (inventory.is_unrecognized(id) && !lost.is_empty()).then_some(consequence);
         };
+        if subject.health.is_down() && subject.group.members.iter().any(is_lost) {
+            consequence.add(
+                Safety::Outage,
+                "it is down already, and would lose a member that it may need to recover",
+            );
+            return Some(consequence);
+        }
+
         let lost = self.add_storage(&subject, lost, &mut consequence);
         if !lost.is_empty() {
             consequence.add_loss(&subject, &lost);

@@ -150,6 +150,10 @@ fn repair(database: Assessment<'_>) -> Advice {
         return steps;
     }
 
+    if let Some(step) = lift_fence(database) {
+        return step;
+    }
+
     let Some(member) = members.first() else {
         let resource = format!("{}.{}", group.kind.to_lowercase(), group.api_group);
         let describe = command!(
@@ -190,6 +194,23 @@ fn repair(database: Assessment<'_>) -> Advice {
             " show"
         ],
     }
+}
+
+/// A fence is somebody's decision, so its reason must be gone first.
+fn lift_fence(database: Assessment<'_>) -> Option<Advice> {
+    let (resource, vitals) = database.vitals()?;
+    let annotation = vitals.fence?;
+    resource["metadata"]["annotations"][annotation]
+        .as_str()
+        .filter(|names| !["", "[]"].contains(names))?;
+
+    let operator = DatabaseOperator::of_database(database.group)?;
+    let Group { namespace, name, .. } = database.group;
+    let lift = command!("kubectl annotate {}.{} {}", operator.plural(), operator.group, name);
+    Some(advice![
+        "once the work for which it was fenced is done, lift the fence with ",
+        lift.namespace(namespace).arg(format!("{annotation}-"))
+    ])
 }
 
 /// Returns the command that prints the log of a container up to its last exit.

@@ -19,6 +19,7 @@ from harness.system import CommandError, until
 pytestmark = pytest.mark.tools(CLOUDNATIVE_PG)
 
 POSTGRES_USER = 26
+RESOURCE = "clusters.postgresql.cnpg.io/orders"
 VOLUME_SIZE = "320Mi"
 WRITE = "INSERT INTO orders VALUES ('one more') RETURNING 'written'"
 # Number of lines of an answer that count as its beginning.
@@ -42,7 +43,7 @@ class Database:
         objects = yaml.safe_dump_all([*self._storage(), self._resource(spec)])
         cluster.kubectl("create", "namespace", namespace)
         until("the database to be admitted", lambda: cluster.kubectl("apply", "--filename=-", stdin=objects))
-        until("the database", lambda: self.sql("SELECT 1"), timeout=600, interval=2)
+        cluster.kubectl("wait", self.scope, "--for=condition=Ready", RESOURCE, "--timeout=3m")
         self.sql("CREATE TABLE orders (note text)")
 
     def _storage(self) -> list[Object]:
@@ -141,7 +142,7 @@ def test_lack_of_memory_is_named_and_the_printed_repair_brings_the_writes_back(
     shell: Shell, cluster: Cluster, node: Node
 ) -> None:
     database = Database(cluster, node, "no-memory", {"resources": {"limits": {"memory": "384Mi"}}})
-    large_write = "INSERT INTO orders VALUES (md5(repeat('x', 450000000))) RETURNING 'written'"
+    large_write = "INSERT INTO orders VALUES (md5(repeat('x', (SELECT 450000000)))) RETURNING 'written'"
     assert database.fails(large_write)
 
     raise_limit, *_ = commands_in(database.beginning("risks", "OOMKilled"))
@@ -166,7 +167,7 @@ def test_failing_archive_is_named_and_the_printed_command_shows_why(shell: Shell
     }
     patch = json.dumps({"spec": {"backup": {"barmanObjectStore": store}}})
     cluster.kubectl("create", "secret", "generic", "s3", database.scope, "--from-literal=key=unused")
-    cluster.kubectl("patch", "clusters.postgresql.cnpg.io/orders", database.scope, "--type=merge", f"--patch={patch}")
+    cluster.kubectl("patch", RESOURCE, database.scope, "--type=merge", f"--patch={patch}")
 
     def has_failed() -> str:
         database.sql(f"{WRITE}; SELECT pg_switch_wal()")

@@ -168,6 +168,34 @@ def test_what_if_judges_while_typing_and_applies_its_fix(page: Page, demo: str) 
     assert "2" not in editor.input_value()
 
 
+def test_what_if_keeps_its_text_through_a_reload_enter_and_back(page: Page, demo: str) -> None:
+    visit(page, demo + "what-if?database=orders/orders-db&start=kill-replica")
+    editor = page.get_by_label("Chaos object")
+    typed = editor.input_value().replace("mode: one", 'mode: fixed\n  value: "2"')
+    editor.fill(typed)
+    expect(page.get_by_role("button", name="Apply to the text")).to_be_visible()
+
+    page.reload()
+    expect(editor).to_have_value(typed)
+
+    with page.expect_navigation():
+        page.get_by_label("Submitted by").press("Enter")
+    expect(editor).to_have_value(typed)
+
+    page.get_by_role("link", name="Policies", exact=True).click()
+    page.go_back()
+    expect(editor).to_have_value(typed)
+
+
+def test_names_of_pods_stay_on_one_line(page: Page, demo: str) -> None:
+    for width in (390, 800, 1366):
+        page.set_viewport_size({"width": width, "height": 800})
+        visit(page, demo + "database?name=accounts/accounts-db")
+        heights = page.locator(".member b").evaluate_all("names => names.map(name => name.offsetHeight)")
+        assert len(heights) == 3
+        assert max(heights) < 25, width
+
+
 def test_policy_edit_shows_the_verdicts_that_change(page: Page, demo: str) -> None:
     visit(page, demo + "policies")
     expect(page.get_by_role("article", name="orders-failover")).to_contain_text("Soon")

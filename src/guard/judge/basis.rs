@@ -52,48 +52,51 @@ pub struct Pass {
     pub kind: PassKind,
     /// Do not reword these: they are keys in JSON reports, and policy tests match them.
     pub reason: &'static str,
+    /// What the text says in its place, where the reason alone would mislead.
+    #[serde(skip)]
+    wording: Option<&'static str>,
 }
 
 impl Pass {
-    /// For an ordinary object. [`Self::for_database`] corrects it where that is a database.
-    pub(crate) const NO_CHAOS: Self = Self::no_database("no chaos object");
+    /// For an object that is no chaos. [`super::judge`] corrects it where that may still concern a database.
+    pub(crate) const NO_CHAOS: Self =
+        Self::no_database("no chaos object").worded("no database, and no chaos");
 
     /// Returns the pass of a request that can do no harm.
     #[must_use]
     pub const fn harmless(reason: &'static str) -> Self {
-        Self { kind: PassKind::Harmless, reason }
+        Self { kind: PassKind::Harmless, reason, wording: None }
     }
 
     pub(crate) const fn no_database(reason: &'static str) -> Self {
-        Self { kind: PassKind::NoDatabase, reason }
+        Self { kind: PassKind::NoDatabase, reason, wording: Some(reason) }
     }
 
     pub(crate) const fn not_checked(reason: &'static str) -> Self {
-        Self { kind: PassKind::NotChecked, reason }
+        Self { kind: PassKind::NotChecked, reason, wording: None }
     }
 
-    /// Returns the pass for the same request, given that its object is a database. Of a changed
-    /// spec, firebreak knows only that it has none of the harms that it looks for.
-    pub(crate) fn for_database(self, changes_spec: bool) -> Self {
-        match self.kind {
-            PassKind::NoDatabase if changes_spec => Self::not_checked(self.reason),
-            PassKind::NoDatabase => Self::harmless(self.reason),
-            PassKind::Harmless | PassKind::NotChecked => self,
-        }
+    const fn worded(self, wording: &'static str) -> Self {
+        Self { wording: Some(wording), ..self }
+    }
+
+    /// Returns the pass for the same request, given that its object is a database or a member of one. A file does not say
+    /// whether it changes one, and of a change firebreak knows only that it has none of the harms that it looks for.
+    pub(crate) const fn of_database(self) -> Self {
+        Self::not_checked(self.reason).worded("not checked, the spec of a database")
+    }
+
+    /// Returns the pass for the same request, given that its object is a custom resource of which nothing is known.
+    pub(crate) const fn of_unknown_kind(self) -> Self {
+        Self::not_checked(self.reason).worded("not checked, an unknown kind")
     }
 }
 
 impl fmt::Display for Pass {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let label = self.kind.label();
-        if *self == Self::NO_CHAOS {
-            write!(f, "{label}, and no chaos")
-        } else if *self == Self::NO_CHAOS.for_database(true) {
-            write!(f, "{label}, except for the known harms of an update")
-        } else if self.kind == PassKind::NoDatabase {
-            f.write_str(self.reason)
-        } else {
-            write!(f, "{label}, {}", self.reason)
+        match self.wording {
+            Some(wording) => f.write_str(wording),
+            None => write!(f, "{}, {}", self.kind.label(), self.reason),
         }
     }
 }

@@ -39,6 +39,7 @@ use std::borrow::Cow;
 
 use jiff::Timestamp;
 
+use crate::api::policy::GROUP;
 use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
@@ -78,18 +79,49 @@ pub fn judge(
     }
     context.apply_stops(&mut verdict);
 
-    if let Some(pass) = verdict.passed.filter(|pass| pass.kind == PassKind::NoDatabase)
-        && is_database(&request.target, inventory)
-    {
-        verdict.passed = Some(pass.for_database(request_class::changes_spec(request)));
-    } else if verdict.passed.is_none() && verdict.guards.is_empty() {
-        verdict.guards.insert(Guard::Chaos);
+    match verdict.passed {
+        Some(pass) if pass == Pass::NO_CHAOS => {
+            verdict.passed = Some(pass_without_chaos(&request.target, inventory))
+        }
+        None if verdict.guards.is_empty() => verdict = verdict.by(Guard::Chaos),
+        Some(_) | None => {}
     }
     verdict
 }
 
-/// Whether an object is a resource of a database operator, or the workload of a database.
-fn is_database(object: &ObjectRef, inventory: &Inventory) -> bool {
+/// The API groups with a dot whose kinds are known to be neither chaos nor a database.
+const ORDINARY_GROUPS: [&str; 7] = [
+    "admissionregistration.k8s.io",
+    "apiextensions.k8s.io",
+    "kustomize.config.k8s.io",
+    "networking.k8s.io",
+    "rbac.authorization.k8s.io",
+    "scheduling.k8s.io",
+    "storage.k8s.io",
+];
+
+fn pass_without_chaos(object: &ObjectRef, inventory: &Inventory) -> Pass {
+    let group = object.group.as_str();
+    if is_of_database(object, inventory) {
+        Pass::NO_CHAOS.of_database()
+    } else if group.contains('.')
+        && !ORDINARY_GROUPS.contains(&group)
+        && !chaos::TOOL_GROUPS.contains(&group)
+        && group != GROUP
+    {
+        Pass::NO_CHAOS.of_unknown_kind()
+    } else {
+        Pass::NO_CHAOS
+    }
+}
+
+/// Whether an object is a resource of a database operator, the workload of a database, or one of its pods.
+fn is_of_database(object: &ObjectRef, inventory: &Inventory) -> bool {
+    if object.kind == "Pod" {
+        let pod = inventory.find_pod(&object.namespace, &object.name);
+        return pod.is_some_and(|pod| inventory.group(inventory.pod(pod).group).database.is_some());
+    }
+
     let names = [&object.group, &object.kind, &object.namespace, &object.name].map(String::as_str);
     let mut groups = inventory.groups_in(&object.namespace);
     DatabaseOperator::of(&object.group).is_some()

@@ -216,12 +216,6 @@ fn changes_nothing(old: &Object, new: &Object) -> bool {
     !differs(old, new, "status") && ["annotations", "finalizers", "labels"].iter().all(is_same)
 }
 
-/// Whether a request is an update of an object's spec.
-pub(super) fn changes_spec(request: &Request) -> bool {
-    let versions = request.old_object.as_ref().zip(request.object.as_ref());
-    versions.is_some_and(|(old, new)| differs(old, new, "spec"))
-}
-
 fn differs(old: &Object, new: &Object, key: &str) -> bool {
     let [old, new] = [old, new].map(|it| it.at(&[key]).filter(|value| !value.is_null()));
     old != new

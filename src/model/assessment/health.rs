@@ -197,7 +197,7 @@ impl<'a> Health<'a> {
     /// its quorums, whichever they are.
     pub(crate) fn spare_members(self) -> u32 {
         let Self { group, database, .. } = self;
-        if database.replication.has_no_server {
+        if database.replication.has_no_server || self.is_down() {
             return 0;
         }
         let primaries: &[PodId] = match (&database.writer, database.quorum) {

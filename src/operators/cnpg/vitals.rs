@@ -7,6 +7,7 @@ use crate::operators::{Certificate, Vitals, WalSettings};
 
 pub(super) const VITALS: Vitals = Vitals {
     is_disk_full: |cluster| cluster["status"]["phase"] == "Not enough disk space",
+    fence: Some("cnpg.io/fencedInstances"),
     memory_limit: Some("spec.resources.limits.memory"),
     certificates,
     wal: Some(WalSettings {

@@ -7,6 +7,8 @@ use serde_json::Value;
 pub(crate) struct Vitals {
     /// Whether the operator says that a volume is full.
     pub(crate) is_disk_full: fn(&Value) -> bool,
+    /// The annotation with which a user stops the servers, and leaves their pods.
+    pub(crate) fence: Option<&'static str>,
     /// Path of the memory limit of the members.
     pub(crate) memory_limit: Option<&'static str>,
     /// The certificates whose end the operator publishes.
@@ -36,6 +38,7 @@ pub(crate) struct WalSettings {
 impl Vitals {
     pub(crate) const NONE: Self = Self {
         is_disk_full: |_| false,
+        fence: None,
         memory_limit: None,
         certificates: |_| Vec::new(),
         wal: None,

@@ -22,6 +22,16 @@ kind: PodChaos
 metadata: {name: typed, namespace: guarded}
 spec: {action: pod-failure, duration: 10m, mode: MODE, selector: {labelSelectors: {app: ledger}}}
 """
+UNSCHEDULABLE = """
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: votes, annotations: {firebreak.dev/database: etcd}}
+spec:
+  selector: {matchLabels: {app: votes}}
+  template:
+    metadata: {labels: {app: votes}}
+    spec: {nodeSelector: {disk: none}, containers: [{name: etcd, image: etcd}]}
+"""
 
 pytestmark = pytest.mark.skipif(not KUBECONFIG, reason="run by `cargo test --test cluster -- console::`")
 
@@ -92,6 +102,20 @@ def test_verdicts_denials_and_live_chaos_appear_without_a_reload(page: Page, con
     stricter = '--patch={"spec": {"onBreach": "Report", "limits": {"maxDuration": "1m"}}}'
     run(*KUBECTL, "patch", "blastradiuspolicy", "guarded", "--type=merge", stricter)
     expect(page.get_by_role("row", name="typed")).to_contain_text("DurationExceeded")
+
+
+def test_command_on_the_page_of_a_database_that_is_down_runs_as_shown(page: Page, console: str) -> None:
+    run(*KUBECTL, "create", "--filename=-", stdin=UNSCHEDULABLE)
+    try:
+        visit(page, console)
+        page.get_by_role("link", name="guarded/votes").first.click()
+        command = page.locator("code", has_text="describe pod").first.inner_text()
+
+        # Only the command's own flags can name the cluster.
+        path = f"PATH={Path(KUBECTL[0]).parent}:/usr/bin:/bin"
+        assert "disk=none" in run("env", "KUBECONFIG=/dev/null", path, "sh", "-c", command)
+    finally:
+        run(*KUBECTL, "delete", "statefulset/votes")
 
 
 def test_pages_say_that_firebreak_is_enforcing(page: Page, console: str) -> None:

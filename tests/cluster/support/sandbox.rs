@@ -64,11 +64,13 @@ pub(crate) fn collection_of(object: &Value) -> String {
 }
 
 /// Returns a policy that protects one namespace and has its name.
+///
+/// It only reports a breach, so that chaos which a test has set up stays until the test ends it.
 pub(crate) fn policy(namespace: &str, limits: &Value) -> Value {
     let selector = json!({"matchLabels": {"kubernetes.io/metadata.name": namespace}});
     json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy",
         "metadata": {"name": namespace},
-        "spec": {"protects": {"namespaces": selector}, "limits": limits}})
+        "spec": {"protects": {"namespaces": selector}, "onBreach": "Report", "limits": limits}})
 }
 
 /// Returns a policy that allows chaos on one standby of a healthy database.

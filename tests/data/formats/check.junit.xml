@@ -56,7 +56,7 @@
     <testcase classname="shop/ledger.yaml" name="PodDisruptionBudget payments/ledger" time="0"><skipped message="no database, and no chaos"/></testcase>
   </testsuite>
   <testsuite name="shop/orders.yaml" tests="1" failures="0" errors="0" skipped="1" time="0">
-    <testcase classname="shop/orders.yaml" name="PerconaXtraDBCluster shop/orders" time="0"><skipped message="harmless, no chaos object"/><system-out>PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; no BackupDefaults apply to this database</system-out></testcase>
+    <testcase classname="shop/orders.yaml" name="PerconaXtraDBCluster shop/orders" time="0"><skipped message="not checked, the spec of a database"/><system-out>PerconaXtraDBCluster shop/orders has no backups: spec.backup is missing; no BackupDefaults apply to this database</system-out></testcase>
   </testsuite>
   <testsuite name="shop/values.yaml" tests="1" failures="0" errors="0" skipped="1" time="0">
     <testcase classname="shop/values.yaml" name="line 1" time="0"><skipped message="not a Kubernetes object"/></testcase>

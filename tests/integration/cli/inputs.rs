@@ -77,7 +77,7 @@ fn skipped_inputs_are_reported() {
     let expected = [
         "skipped, not Kubernetes objects: chart/values.yaml:1\n",
         "1 skipped",
-        "no chaos: PodDisruptionBudget 1, Secret 1, StatefulSet 1",
+        ": PodDisruptionBudget 1, Secret 1, StatefulSet 1",
     ];
     for subcommand in ["check", "plan"] {
         let ended = shop.run(&[subcommand, "chart", "one.yaml", "world"]);

@@ -1,5 +1,6 @@
 //! The command line.
 
+mod basis;
 pub(crate) mod deep_rules;
 pub(crate) mod demo;
 mod gate;

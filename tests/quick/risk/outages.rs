@@ -87,6 +87,45 @@ fn dead_primary_comes_first_with_its_node_its_time_and_its_cause() {
 }
 
 #[test]
+fn every_database_that_is_down_is_named() {
+    let mut world = healthy();
+    for index in 0..8 {
+        world.postgres(&format!("down{index}"), &[1]);
+        stop(&mut world, &format!("down{index}-0"));
+    }
+
+    let text = world.risks(&[]).out;
+    for index in 0..8 {
+        assert!(text.contains(&format!("down{index}-0 on node n1")), "{text}");
+    }
+}
+
+#[test]
+fn loss_of_a_node_is_never_safe_for_a_database_that_is_down_on_it() {
+    let mut world = World::with_postgres(&[0]);
+    stop(&mut world, "pg-0");
+
+    let its_own = world.risks(&["--lose=node/n0"]);
+    assert_eq!(its_own.code, Some(1), "{}", its_own.describe());
+
+    let another = world.risks(&["--lose=node/n1"]).out;
+    assert!(another.contains("is down already") && !another.contains("keeps serving"), "{another}");
+}
+
+#[test]
+fn repair_of_a_fenced_database_lifts_the_fence() {
+    let mut world = World::with_postgres(&[0]);
+    stop(&mut world, "pg-0");
+    world.patch(
+        "pg",
+        &json!({"metadata": {"annotations": {"cnpg.io/fencedInstances": r#"["*"]"#}}}),
+    );
+
+    let text = beginning(&world, &["databases"]);
+    assert!(text.contains("pg --namespace db cnpg.io/fencedInstances-`"), "{text}");
+}
+
+#[test]
 fn dead_standby_is_no_outage() {
     let mut world = healthy();
     stop(&mut world, "pg-1");

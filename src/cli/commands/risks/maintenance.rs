@@ -13,6 +13,7 @@ use crate::cli::report::{self, VERSION};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::guard::policy::{did_you_mean, nearest};
+use crate::model::assessment::Health;
 use crate::model::inventory::Group;
 use crate::risk::{Domain, Fate, Safety, lose};
 
@@ -172,6 +173,9 @@ impl RisksArgs {
             Safety::Disrupted => {
                 "Yes, with disruptions: do any switchover first, and drain before stopping."
             }
+            Safety::Safe if has_earlier_outage && !self.is_drain() => {
+                "Yes: no further database goes down."
+            }
             Safety::Safe if has_earlier_outage => "Yes: the drain takes no further database down.",
             Safety::Safe => "Yes: every database keeps serving.",
         };
@@ -206,6 +210,13 @@ impl Output<'_> {
 
     fn add_losses(&mut self, input: &RiskInput, domains: &[(Domain, String)]) {
         let inventory = &input.inventory;
+        for (_, group) in inventory.groups() {
+            if Health::of(inventory, group).is_some_and(Health::is_down) {
+                self.line(&format!("note: {group} is down already"));
+                self.has_earlier_outage = true;
+            }
+        }
+
         for consequence in lose(inventory, domains) {
             let group = inventory.group(consequence.group);
             let result = format!("{:?}", consequence.safety);

@@ -117,12 +117,14 @@ impl RisksReport<'_> {
             if reason.topic() == Topic::Other
                 || topics.insert((std::ptr::from_ref(row.group), reason.topic()))
             {
-                by_cause.entry((row.finding.severity, reason)).or_default().push(row);
+                // Each outage has a cause and a repair of its own.
+                let apart = (reason == Reason::NotServing).then(|| row.database_in_cluster());
+                by_cause.entry((row.finding.severity, reason, apart)).or_default().push(row);
             }
         }
         let mut causes: Vec<Cause<'_>> = by_cause
             .into_iter()
-            .map(|((severity, reason), rows)| Cause { severity, reason, rows })
+            .map(|((severity, reason, _), rows)| Cause { severity, reason, rows })
             .collect();
         causes.sort_by_key(|cause| {
             (
@@ -144,7 +146,7 @@ impl RisksReport<'_> {
         for cause in &causes {
             let own = cause.lines();
             height += 1 + own.iter().map(|line| line.len().div_ceil(WIDTH)).sum::<usize>();
-            if height > MAX_LINES && shown > 0 {
+            if height > MAX_LINES && shown > 0 && cause.reason != Reason::NotServing {
                 break;
             }
             shown += 1;

@@ -367,7 +367,7 @@ fn markdown_has_a_row_and_details_for_each_object() {
     let (head, rows) = comment.rows.split_first().expect("comment has a table");
     assert_eq!(head.len(), 4);
     let decisions: Vec<&str> = rows.iter().map(|it| &*it[0]).collect();
-    let expected = ["unreadable", "denied", "allowed, with warnings", "harmless", "allowed"];
+    let expected = ["unreadable", "denied", "allowed, with warnings", "not checked", "allowed"];
     assert_eq!(decisions, expected);
     // One for each row, and one for the policies.
     assert_eq!(comment.blocks.len(), rows.len() + 1);
