@@ -5,7 +5,6 @@ The witness is PostgreSQL: the write that failed must succeed afterwards.
 
 import json
 import re
-from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
@@ -112,10 +111,10 @@ def commands_in(text: str) -> list[str]:
 
 
 @pytest.fixture
-def shell(cluster: Cluster, tmp_path: Path) -> Iterator[Shell]:
+def shell(cluster: Cluster, tmp_path: Path) -> Shell:
     if not cluster.installation or CLOUDNATIVE_PG not in cluster.versions():
         pytest.skip(f"needs {CLOUDNATIVE_PG} on the real node")
-    yield Shell(cluster.enter, tmp_path)
+    return Shell(cluster.enter, tmp_path)
 
 
 def test_full_volume_is_named_and_the_printed_repair_brings_the_writes_back(

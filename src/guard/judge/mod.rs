@@ -81,7 +81,7 @@ pub fn judge(
 
     match verdict.passed {
         Some(pass) if pass == Pass::NO_CHAOS => {
-            verdict.passed = Some(pass_without_chaos(&request.target, inventory))
+            verdict.passed = Some(pass_without_chaos(&request.target, inventory));
         }
         None if verdict.guards.is_empty() => verdict = verdict.by(Guard::Chaos),
         Some(_) | None => {}
@@ -115,7 +115,7 @@ fn pass_without_chaos(object: &ObjectRef, inventory: &Inventory) -> Pass {
     }
 }
 
-/// Whether an object is a resource of a database operator, the workload of a database, or one of its pods.
+/// Whether an object is a resource of a database operator, a workload that is or may be a database, or a member.
 fn is_of_database(object: &ObjectRef, inventory: &Inventory) -> bool {
     if object.kind == "Pod" {
         let pod = inventory.find_pod(&object.namespace, &object.name);
@@ -125,7 +125,9 @@ fn is_of_database(object: &ObjectRef, inventory: &Inventory) -> bool {
     let names = [&object.group, &object.kind, &object.namespace, &object.name].map(String::as_str);
     let mut groups = inventory.groups_in(&object.namespace);
     DatabaseOperator::of(&object.group).is_some()
-        || groups.any(|(_, group)| group.database.is_some() && group.resource() == names)
+        || groups.any(|(id, group)| {
+            group.resource() == names && (group.database.is_some() || inventory.is_unrecognized(id))
+        })
 }
 
 /// Returns true if the object is a pod of an existing Job. The Job was judged as a whole, with its

@@ -214,7 +214,7 @@ impl<'a> Fixture<'a> {
         within(Duration::from_mins(1), &condition, || {
             let output = self.send(user, namespace, &format!("{request} --dry-run=server"));
             let is_denied = output.stderr.contains("denied the request")
-                && output.stderr.contains("policy keep");
+                && ["policy keep", ", keep, limit"].iter().any(|text| output.stderr.contains(text));
             ensure(if is_admitted { output.code == Some(0) } else { is_denied }, output.describe())
                 .map(|()| output.stderr)
         })

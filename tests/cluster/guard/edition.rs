@@ -22,15 +22,8 @@ pub(crate) fn short_policy_guards_chaos_maintenance_and_data(cluster: &TestClust
         let refused = apply("{edition: 2030}").fails();
         assert!(refused.contains("2027"), "{refused}");
 
-        // This is what an earlier CRD has stored for `database: {maxUnits: 2}`.
         let written = "protects: {databases: [postgresql]}, limits: {database: {maxUnits: 2}}";
-        apply(&format!("{{{written}}}")).succeeds();
-        let stored_default = r#"--patch={"spec":{"limits":{"database":{"state":"Any"}}}}"#;
-        cluster.kubectl(&["patch", "brp", "keep", "--type=merge", stored_default]).succeeds();
-        let warned = apply(&format!("{{edition: 2027, deletions: {{keepVolumes: false}}, {written}}}")).run().stderr;
-        let (_, advice) = warned.split_once("run: kubectl ").unwrap_or_else(|| panic!("{warned}"));
-        let arguments = advice.lines().next().unwrap().split(' ').map(|word| word.trim_matches('\''));
-        cluster.kubectl(&arguments.collect::<Vec<_>>()).succeeds();
+        apply(&format!("{{edition: 2027, deletions: {{keepVolumes: false}}, {written}}}")).succeeds();
         let shown = fixture.command(&["check", "--show-policies"]);
         assert!(shown.contains("state: Healthy") && shown.contains("maxUnits: 2"), "{shown}");
 

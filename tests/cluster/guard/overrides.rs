@@ -51,6 +51,7 @@ pub(crate) fn on_call_gets_past_a_denial_and_an_administrator_past_an_outage(
 ) {
     cluster.with_temporary_cluster(|cluster| {
         let fixture = Fixture::start(cluster);
+        cluster.apply(include_str!("../../../manifests/volumes.yaml"));
         cluster.apply(POLICY);
         for binding in ["clusterrolebinding pager --clusterrole", "rolebinding pager --role"] {
             let command = format!("create {binding}=firebreak-on-call --user=pager");

@@ -39,3 +39,20 @@ fn only_what_is_known_to_concern_no_database_is_counted_so() {
         assert_eq!(report["summary"]["passed"][expected], 1, "{object}: {report}");
     }
 }
+
+#[test]
+fn database_is_recognized_although_it_is_called_metrics() {
+    for (image, expected) in [("timescale/timescaledb:2.17.2-pg16", 1), ("prom/mysqld-exporter", 0)]
+    {
+        let mut world = World::with_zones(&[0]);
+        world.workload("StatefulSet", "metrics", &[0]);
+        world.mount("metrics-0", None);
+        world.patch(
+            "metrics-0",
+            &json!({"spec": {"containers": [{"name": "main", "image": image}]}}),
+        );
+
+        let report = world.directory().run(&["databases", "--world=world.json", "-ojson"]).json();
+        assert_eq!(report["databases"].as_array().unwrap().len(), expected, "{image}");
+    }
+}

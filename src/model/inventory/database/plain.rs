@@ -152,7 +152,13 @@ fn declared_engine<'m>(set: &PodSet<'m>, world: &World<'m>) -> Option<(&'m str, 
 
 /// Whether a workload is a batch job, or supports a database instead of being one.
 fn is_auxiliary(set: &PodSet<'_>) -> bool {
+    // An application called `metrics` may be the exporter of a database, or the database that stores them.
+    let main_image = set.containers().first().map(|container| &container.image);
+    let runs_engine =
+        set.is_stateful() && main_image.is_some_and(|image| engine::by_image(image).is_some());
     let names = NAME_LABELS.iter().map(|key| set.label(key));
+    let names = names.filter(|name| !(runs_engine && *name == "metrics"));
+
     let components: Vec<&str> = set.components().into_iter().chain(names).collect();
     set.is_batch() || workload_role::is_auxiliary(&components)
 }
