@@ -169,9 +169,10 @@ def test_what_if_judges_while_typing_and_applies_its_fix(page: Page, demo: str) 
 
 
 def test_what_if_keeps_its_text_through_a_reload_enter_and_back(page: Page, demo: str) -> None:
-    visit(page, demo + "what-if?database=orders/orders-db&start=kill-replica")
+    visit(page, demo + "what-if?database=orders/orders-db")
     editor = page.get_by_label("Chaos object")
     typed = editor.input_value().replace("mode: one", 'mode: fixed\n  value: "2"')
+    typed += "      cnpg.io/instanceRole: replica\n"
     editor.fill(typed)
     expect(page.get_by_role("button", name="Apply to the text")).to_be_visible()
 

@@ -6,6 +6,7 @@ mod existing;
 mod explain;
 mod request_class;
 mod network_policy;
+mod ordinary;
 mod parse;
 mod records;
 mod denial;
@@ -39,7 +40,6 @@ use std::borrow::Cow;
 
 use jiff::Timestamp;
 
-use crate::api::policy::GROUP;
 use crate::base::advice::Advice;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
@@ -49,7 +49,6 @@ use crate::guard::policy::{
     self, Enforcement, Evaluation, PolicyCase, PolicySet, Reason, Violation,
 };
 use crate::model::inventory::Inventory;
-use crate::operators::DatabaseOperator;
 use denial::{invalid_policy_violations, inventory_unavailable, validate_policy};
 
 /// Judges a request. Every request gets a verdict, regardless of its content.
@@ -81,53 +80,12 @@ pub fn judge(
 
     match verdict.passed {
         Some(pass) if pass == Pass::NO_CHAOS => {
-            verdict.passed = Some(pass_without_chaos(&request.target, inventory));
+            verdict.passed = Some(ordinary::pass_without_chaos(&request.target, inventory));
         }
         None if verdict.guards.is_empty() => verdict = verdict.by(Guard::Chaos),
         Some(_) | None => {}
     }
     verdict
-}
-
-/// The API groups with a dot whose kinds are known to be neither chaos nor a database.
-const ORDINARY_GROUPS: [&str; 7] = [
-    "admissionregistration.k8s.io",
-    "apiextensions.k8s.io",
-    "kustomize.config.k8s.io",
-    "networking.k8s.io",
-    "rbac.authorization.k8s.io",
-    "scheduling.k8s.io",
-    "storage.k8s.io",
-];
-
-fn pass_without_chaos(object: &ObjectRef, inventory: &Inventory) -> Pass {
-    let group = object.group.as_str();
-    if is_of_database(object, inventory) {
-        Pass::NO_CHAOS.of_database()
-    } else if group.contains('.')
-        && !ORDINARY_GROUPS.contains(&group)
-        && !chaos::TOOL_GROUPS.contains(&group)
-        && group != GROUP
-    {
-        Pass::NO_CHAOS.of_unknown_kind()
-    } else {
-        Pass::NO_CHAOS
-    }
-}
-
-/// Whether an object is a resource of a database operator, a workload that is or may be a database, or a member.
-fn is_of_database(object: &ObjectRef, inventory: &Inventory) -> bool {
-    if object.kind == "Pod" {
-        let pod = inventory.find_pod(&object.namespace, &object.name);
-        return pod.is_some_and(|pod| inventory.group(inventory.pod(pod).group).database.is_some());
-    }
-
-    let names = [&object.group, &object.kind, &object.namespace, &object.name].map(String::as_str);
-    let mut groups = inventory.groups_in(&object.namespace);
-    DatabaseOperator::of(&object.group).is_some()
-        || groups.any(|(id, group)| {
-            group.resource() == names && (group.database.is_some() || inventory.is_unrecognized(id))
-        })
 }
 
 /// Returns true if the object is a pod of an existing Job. The Job was judged as a whole, with its

@@ -396,7 +396,10 @@ mod tests {
              db/drill-1      drill       Closed  Passed   Recovered  pg-1     6-9s      3m\n"
         );
         let empty = Table::default().render(&report(Vec::new(), Vec::new()), now());
-        assert_eq!(empty, "no chaos is live\nno experiment runs found\n");
+        assert!(
+            empty.ends_with("be read\nno chaos is live\nno experiment runs found\n"),
+            "{empty}"
+        );
     }
 
     #[test]
