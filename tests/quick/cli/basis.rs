@@ -47,10 +47,11 @@ fn database_is_recognized_although_it_is_called_metrics() {
         let mut world = World::with_zones(&[0]);
         world.workload("StatefulSet", "metrics", &[0]);
         world.mount("metrics-0", None);
-        world.patch(
-            "metrics-0",
-            &json!({"spec": {"containers": [{"name": "main", "image": image}]}}),
-        );
+
+        let claim = json!({"metadata": {"name": "data"}});
+        let template = json!({"spec": {"containers": [{"name": "main", "image": image}]}});
+        let spec = json!({"template": template, "volumeClaimTemplates": [claim]});
+        world.patch("metrics", &json!({"spec": spec}));
 
         let report = world.directory().run(&["databases", "--world=world.json", "-ojson"]).json();
         assert_eq!(report["databases"].as_array().unwrap().len(), expected, "{image}");
