@@ -20,6 +20,7 @@ resources:
   - rbac.yaml
   - confinement.yaml
   - volumes.yaml
+  - guard-secrets.yaml
   - run-access.yaml
   - run-bindings.yaml
   - configmap.yaml

@@ -14,6 +14,7 @@ pub mod api;
 pub mod model;
 pub mod guard;
 pub mod backup;
+mod recover;
 pub mod run;
 mod risk;
 pub mod admit;

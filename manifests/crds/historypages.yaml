@@ -140,6 +140,13 @@ spec:
                       True if firebreak watched it until it was gone, and saw no later change of the
                       primary.
                     type: boolean
+                  protectedSecrets:
+                    description: >-
+                      The Secrets without which its data cannot be read. An admission policy denies
+                      their deletion.
+                    items:
+                      type: string
+                    type: array
                   removed:
                     description: >-
                       The objects around it that were deleted in the last day. Tools delete them
@@ -163,6 +170,13 @@ spec:
                   restored:
                     description: True if another database has taken over its data.
                     type: boolean
+                  standbyVolumes:
+                    description: >-
+                      The PersistentVolumes that were last seen on a healthy standby. Any other may
+                      hold writes that were not replicated.
+                    items:
+                      type: string
+                    type: array
                   startRule:
                     description: The rule of its DatabaseProfile for the start of its members.
                     enum:

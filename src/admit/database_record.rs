@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::Hash;
+use std::time::Duration;
 
 use jiff::Timestamp;
-use serde_json::{Value, json};
 
 use super::deletion_record;
 use super::view::View;
@@ -13,14 +13,14 @@ use crate::api::history::database_record::{DatabaseRecord, RecordedVolume};
 use crate::api::history::deletion::RecordedBackup;
 use crate::base::object::Object;
 use crate::guard::deletion;
-use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT, CONFIRMED_BY};
+use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT, CONFIRMED_BY, Confirmation};
+use crate::guard::policy::Enforcement;
 use crate::model::assessment::{Assessment, Primary};
 use crate::model::inventory::{
     DatabaseData, DatabaseIdentity, Group, GroupId, Inventory, SharedStr,
 };
 use crate::operators::{BackupPlugin, Undelete};
-use crate::run::restore::fields::{merged, pick};
-use crate::run::restore::portable;
+use crate::recover::portable;
 
 /// The database of one resource, which may have several units.
 pub(crate) struct Recordable<'v> {
@@ -31,6 +31,8 @@ pub(crate) struct Recordable<'v> {
     units: Vec<GroupId>,
     pub(crate) is_guarded: bool,
     pub(crate) keeps_volumes: bool,
+    /// For how long a confirmation counts, if a policy denies the loss of its data.
+    confirmation_limit: Option<Duration>,
 }
 
 impl<'v> Recordable<'v> {
@@ -51,11 +53,17 @@ impl<'v> Recordable<'v> {
                 units: Vec::new(),
                 is_guarded: false,
                 keeps_volumes: false,
+                confirmation_limit: None,
             });
             own.units.push(id);
-            for (_, rule) in view.policies.deletion_rules(group, inventory) {
+            for (policy, rule) in view.policies.deletion_rules(group, inventory) {
                 own.is_guarded = true;
                 own.keeps_volumes |= rule.keep_volumes;
+                if policy.deletion_enforcement() == Enforcement::Deny {
+                    let limit = rule.max_confirmation_age.0;
+                    own.confirmation_limit =
+                        Some(own.confirmation_limit.map_or(limit, |other| other.min(limit)));
+                }
             }
         }
         all
@@ -90,6 +98,47 @@ impl<'v> Recordable<'v> {
             .is_some_and(|health| !health.lacks_members())
     }
 
+    /// Returns the Secrets that must outlive a denied deletion. Once the loss is confirmed, they may go with the database.
+    fn protected_secrets(&self, now: Timestamp) -> BTreeSet<String> {
+        let Some(limit) = self.confirmation_limit else { return BTreeSet::new() };
+        if Confirmation::of(None, self.units[0], self.inventory).is_fresh(limit, now) {
+            return BTreeSet::new();
+        }
+        self.assessments().flat_map(Assessment::vital_secrets).collect()
+    }
+
+    fn assessments(&self) -> impl Iterator<Item = Assessment<'v>> {
+        let inventory = self.inventory;
+        self.units.iter().filter_map(move |id| Assessment::lasting(inventory, inventory.group(*id)))
+    }
+
+    /// Returns the volumes that healthy standbys have now.
+    fn standby_volumes(&self) -> BTreeSet<String> {
+        self.assessments()
+            .flat_map(Assessment::standby_volumes)
+            .filter_map(|volume| self.inventory.volume_of(&self.group.namespace, &volume.claim))
+            .map(|(name, _)| name.to_string())
+            .collect()
+    }
+
+    /// Adds to a new record the standby volumes of an earlier one, unless they are gone or their member leads by now.
+    pub(crate) fn keep_standby_volumes(&self, record: &mut DatabaseRecord, old: &DatabaseRecord) {
+        let claimed = self.inventory.claimed_volumes_in(&self.group.namespace);
+        let existing: BTreeSet<&str> = claimed
+            .map(|(_, volume)| volume.name.as_str())
+            .chain(self.inventory.released_volumes().iter().map(|volume| volume.name.as_str()))
+            .collect();
+
+        for name in &old.standby_volumes {
+            let leads = record.volumes.iter().any(|volume| {
+                volume.volume == *name && record.primary.as_ref() == Some(&volume.member)
+            });
+            if existing.contains(name.as_str()) && !leads {
+                record.standby_volumes.insert(name.clone());
+            }
+        }
+    }
+
     /// Returns what changes whenever the record would.
     pub(crate) fn version(&self, now: Timestamp) -> impl Hash {
         let namespace = &self.group.namespace;
@@ -118,8 +167,8 @@ impl<'v> Recordable<'v> {
             env!("CARGO_PKG_VERSION"),
             self.data.generation,
             self.primary(),
-            self.has_all_members(),
-            self.keeps_volumes,
+            (self.has_all_members(), self.standby_volumes()),
+            (self.keeps_volumes, self.protected_secrets(now)),
             volumes,
             metadata,
             self.inventory.namespace(namespace).map(|own| &own.labels),
@@ -183,7 +232,9 @@ impl<'v> Recordable<'v> {
             .then(|| format!("{} {}", self.data.resource.kind, self.data.resource.name));
         DatabaseRecord {
             primary: if let Primary::Settled(name) = self.primary() { Some(name) } else { None },
-            pod: pod.map(|pod| pod_settings(&pod.value()["spec"]).to_string()).unwrap_or_default(),
+            pod: pod
+                .map(|pod| portable::pod_settings(&pod.value()["spec"]).to_string())
+                .unwrap_or_default(),
             // What is at stake depends on the time of the deletion.
             backup: backup.map(|own| RecordedBackup { minutes_at_stake: None, ..own }),
             backup_holders: holders
@@ -197,6 +248,8 @@ impl<'v> Recordable<'v> {
                 })
                 .collect(),
             start_rule: self.group.profile().and_then(|facts| facts.profile.start_rule),
+            standby_volumes: self.standby_volumes(),
+            protected_secrets: self.protected_secrets(now),
             volumes,
             manifests,
             left_out,
@@ -232,14 +285,4 @@ impl<'v> Recordable<'v> {
             manifest: portable::manifest(claim, left_out).to_string(),
         }
     }
-}
-
-/// Returns what a pod needs to read the files of a member.
-pub(crate) fn pod_settings(spec: &Value) -> Value {
-    let container =
-        pick(&spec["containers"][0], &["image", "imagePullPolicy", "resources", "securityContext"]);
-    merged(
-        pick(spec, &["imagePullSecrets", "securityContext", "tolerations"]),
-        &json!({"containers": [container]}),
-    )
 }

@@ -21,7 +21,7 @@ use crate::model::inventory::{
 use crate::operators::BackupTool;
 use crate::operators::DatabaseOperator;
 use crate::operators::Undelete;
-use crate::run::restore::recipe;
+use crate::recover::recipe;
 
 /// Returns a record for each database that a request removes or damages, protected or not.
 pub(crate) fn records(

@@ -21,8 +21,8 @@ use crate::guard::judge::{
     Gap, ImpactSummary, PODS_NOT_IN_FILES, Verdict, deny_always, merge_violations,
 };
 use crate::guard::policy::{Enforcement, Reason, Violation, consent_remedy};
+use crate::run::drill::warnings::warnings as drill_warnings;
 use crate::run::logins;
-use crate::run::restore::warnings::warnings as drill_warnings;
 use crate::run::sanctioned::CompiledExperiment;
 
 /// Maximum number of possible runs that are judged during admission, which has a deadline.

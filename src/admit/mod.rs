@@ -30,7 +30,7 @@ use crate::guard::judge::{Decision, Guard, Pass, Verdict, judge, judge_again};
 use crate::guard::policy::{Enforcement, PolicySet, Violation, lint, schema_errors};
 use crate::guard::{deletion, update};
 use crate::model::inventory::{Inventory, PROFILE};
-use crate::run::restore::warnings::installed_account;
+use crate::run::drill::warnings::installed_account;
 use crate::run::sanctioned;
 use configuration::validated;
 use guard_removal::GuardRemoval;

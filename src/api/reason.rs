@@ -330,6 +330,16 @@ reasons! {
         origin: Limit, depends_on: Target, breach: Never,
         ends_with: OwnRemedy, fix: Other,
     }
+    /// The request stops a database for a restore to a time that its backups do not reach.
+    RestoreOutOfReach after BackupStale {
+        origin: Limit, depends_on: Target, breach: Never,
+        ends_with: OwnRemedy, fix: Other,
+    }
+    /// The request creates a database that restores a backup over the data in existing claims.
+    RestoreOverwritesClaims after ProtectedTarget {
+        origin: Limit, depends_on: Target, breach: Never,
+        ends_with: OwnRemedy, fix: Other,
+    }
 }
 
 impl Reason {

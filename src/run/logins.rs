@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::restore::warnings::may_read_secret;
+use super::drill::warnings::may_read_secret;
 use super::sql_endpoint::{CA_SEPARATOR, CaSource, SqlEndpoint, other_proxy_host};
 use super::target;
 use crate::api::experiment::probe::{ProbeSpec, SqlProbeMode, SqlSpec, SqlTlsMode};

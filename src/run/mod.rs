@@ -20,7 +20,7 @@ pub mod pin;
 
 pub mod native;
 pub(crate) mod tool;
-pub(crate) mod restore;
+pub(crate) mod drill;
 pub mod sanctioned;
 pub(crate) mod target;
 pub(crate) mod logins;

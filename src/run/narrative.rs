@@ -4,11 +4,11 @@
 use super::availability;
 use super::history::read_experiment;
 use super::plan::Plan;
-use super::restore::network::NOT_IN_FORCE;
 use crate::api::experiment::run::ExperimentRunSpec;
 use crate::api::experiment::status::{
     CheckOutcome, CheckStatus, ExperimentRunStatus, RunPhase, TimelineEntry,
 };
+use crate::recover::network::NOT_IN_FORCE;
 
 /// Event with which an instantaneous fault, such as a deletion, leaves `Reverting`.
 pub(super) const NOTHING_TO_UNDO: &str = "nothing to undo; waiting for recovery";

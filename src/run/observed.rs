@@ -1,5 +1,6 @@
 //! The cluster state that the controller observed for one run at one point in time.
 
+pub use crate::api::experiment::status::Check;
 use crate::model::assessment::MemberCount;
 use std::time::Duration;
 
@@ -194,17 +195,6 @@ pub struct Member {
     pub restarts: u32,
     /// Whether the pod is, or may be, the primary.
     pub primary: bool,
-}
-
-/// One evaluated pre-flight check.
-#[derive(Debug, Clone, PartialEq)]
-pub struct Check {
-    /// Name of the check.
-    pub name: String,
-    /// Result of the check.
-    pub result: CheckOutcome,
-    /// Human-readable detail.
-    pub seen: String,
 }
 
 /// Result of a probe since the previous observation.

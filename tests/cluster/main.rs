@@ -111,6 +111,8 @@ const TESTS: &[Test] = tests! {
         claim_stays_guarded_after_its_workload_is_gone;
     guard::kept_volumes: database_comes_back_on_volumes_that_firebreak_can_only_retain,
         claims_deleted_at_the_same_moment_leave_a_quorum;
+    guard::secrets: key_of_a_database_stays_until_its_loss_is_confirmed,
+        saving_secrets_goes_on_past_one_that_a_prune_has_taken;
     cluster::proxy: notifications_go_through_https_proxy;
     manifests::confinement: stolen_token_cannot_write,
         sync_cannot_undo_a_stop_while_firebreak_is_down;

@@ -29,6 +29,12 @@ spec:
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Backup
+metadata: {name: orders-old, namespace: db}
+spec: {cluster: {name: orders}, method: barmanObjectStore}
+status: {phase: completed, stoppedAt: "2026-09-30T02:00:00Z"}
+---
+apiVersion: postgresql.cnpg.io/v1
+kind: Backup
 metadata: {name: orders-nightly, namespace: db}
 spec: {cluster: {name: orders}, method: barmanObjectStore}
 status: {phase: completed, stoppedAt: "2026-10-01T02:00:00Z"}
@@ -42,6 +48,12 @@ spec:
   plugins:
     - {name: source-only.example.com}
     - {name: barman-cloud.cloudnative-pg.io, isWALArchiver: true, parameters: {barmanObjectName: store}}
+---
+apiVersion: barmancloud.cnpg.io/v1
+kind: ObjectStore
+metadata: {name: store, namespace: db}
+spec:
+  configuration: {destinationPath: s3://backups/}
 ---
 apiVersion: postgresql.cnpg.io/v1
 kind: Backup

@@ -27,7 +27,8 @@ const KUBE_USERS: &[&str] = &[
     "src/server/webhook/",
     "src/server/controller/",
 ];
-/// Paths that serialize firebreak's own formats: custom resources, reviews and reports.
+/// Paths that serialize firebreak's own formats: custom resources, reviews and reports. Others read an operator's resources
+/// or a server's catalog into typed structs.
 const SERDE_USERS: &[&str] = &[
     "src/admit/ping.rs",
     "src/api/",
@@ -35,6 +36,8 @@ const SERDE_USERS: &[&str] = &[
     "src/guard/judge/basis.rs",
     "src/base/advice/",
     "src/base/yaml/json.rs",
+    "src/recover/tables/",
+    "src/operators/",
     "src/cluster/k8s/",
     "src/server/recording/",
     "src/cli/help/",
@@ -103,6 +106,8 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
     (
         "fastrand",
         &[
+            "src/recover/tables/toc.rs",
+            "src/cli/commands/restore/tables.rs",
             "src/cli/commands/undelete/tests.rs",
             "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",
@@ -116,7 +121,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cel/functions/patterns/tests.rs",
             "src/cel/functions/quantity/tests.rs",
             "src/base/glob.rs",
-            "src/run/restore/diagnosis.rs",
+            "src/recover/diagnosis.rs",
         ],
     ),
     (
@@ -128,6 +133,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/server/webhook/",
             "src/server/controller/",
             "src/cli/commands/doctor/rollback.rs",
+            "src/cli/commands/undelete/read.rs",
         ],
     ),
     ("fnv", &["src/base/stable_hash.rs"]),
@@ -182,12 +188,11 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cli/inputs/repository/",
             "src/model/inventory/backups/dumps.rs",
             "src/model/inventory/manifests/helm_values.rs",
-            "src/cli/commands/undelete/inspect.rs",
             "src/run/supervise/hold.rs",
             "src/run/suite/",
             "src/server/controller/run/drill.rs",
             "src/server/controller/run/changes.rs",
-            "src/run/restore/fields.rs",
+            "src/recover/fields.rs",
             "src/risk/fix/edits.rs",
         ],
     ),

@@ -18,7 +18,7 @@ const OTHER_NAMES: [&str; 13] = [
     "innodb_?cluster",
     "percona",
     "pgbackrest",
-    "pguser",
+    "-pguser",
     "psmdb",
     "pxc",
     "spilo",

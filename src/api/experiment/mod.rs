@@ -17,6 +17,13 @@ pub use sanctioned::SanctionedExperiment;
 
 use schemars::{Schema, SchemaGenerator, json_schema};
 
+/// Kind of the runs of an experiment.
+pub(crate) const RUN_KIND: &str = "ExperimentRun";
+/// Label with the run's name, set on every object that a run creates.
+pub const RUN_LABEL: &str = "firebreak.dev/run";
+/// Label set on every object that firebreak creates.
+pub(crate) const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
+
 /// Schema of another tool's object, which is stored verbatim.
 fn verbatim(_: &mut SchemaGenerator) -> Schema {
     json_schema!({

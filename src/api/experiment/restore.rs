@@ -109,6 +109,12 @@ pub(crate) struct RestoreStatus {
     /// Completion time of the latest backup that the operator can restore from, if it is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) backup_finished_at: Option<Rfc3339Time>,
+    /// The last WAL segment that the primary had archived when the restore started.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) archived_segment: Option<String>,
+    /// The last WAL segment that the restore replayed. If it is an earlier one, the archive has a gap.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) replayed_segment: Option<String>,
     /// Whether the instance was observed to exist. It is never created a second time.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) created: bool,

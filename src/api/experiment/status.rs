@@ -228,6 +228,17 @@ pub enum CheckOutcome {
     Unknown,
 }
 
+/// One evaluated check, before it is stored with its time.
+#[derive(Debug, Clone, PartialEq)]
+pub struct Check {
+    /// Name of the check.
+    pub name: String,
+    /// Result of the check.
+    pub result: CheckOutcome,
+    /// Human-readable detail.
+    pub seen: String,
+}
+
 /// The backup that a run relies on.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]

@@ -1,6 +1,6 @@
 //! The record that the controller keeps of each guarded database, so that it can be brought back.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
@@ -53,6 +53,12 @@ pub(crate) struct DatabaseRecord {
     /// Its claims.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) volumes: Vec<RecordedVolume>,
+    /// The PersistentVolumes that were last seen on a healthy standby. Any other may hold writes that were not replicated.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) standby_volumes: BTreeSet<String>,
+    /// The Secrets without which its data cannot be read. An admission policy denies their deletion.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub(crate) protected_secrets: BTreeSet<String>,
     /// Its Namespace, its resource and the objects around that, each as JSON.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub(crate) manifests: Vec<String>,

@@ -35,6 +35,8 @@ pub(crate) enum Shell {
     End,
     /// The next argument is the file for the output.
     ToFile,
+    /// The next argument is the file that the output is appended to.
+    ToEndOfFile,
     /// The next argument is the file with the input.
     FromFile,
     /// Ends the last argument with the time, so that it is new in every run.

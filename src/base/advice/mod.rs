@@ -62,6 +62,12 @@ impl Advice {
         step
     }
 
+    /// Ends the last step with these commands, each on a line of its own.
+    #[must_use]
+    pub(crate) fn with_commands(self, commands: impl IntoIterator<Item = Command>) -> Self {
+        commands.into_iter().fold(self, Self::run)
+    }
+
     /// Returns the edit that gives a field of a manifest a value.
     pub(crate) fn edit(field: impl Into<String>, value: impl Into<String>) -> Self {
         Self(vec![Part::Edit { field: field.into(), value: value.into() }])

@@ -38,6 +38,7 @@ impl Shell {
             Self::PassOnIfComplete => r#") && printf %s "$all" | "#,
             Self::End => ")",
             Self::ToFile => " >",
+            Self::ToEndOfFile => " >>",
             Self::FromFile => " <",
             Self::Time => "$(date +%s)",
         }

@@ -3,8 +3,8 @@
 mod field;
 mod escape;
 
-pub(crate) use escape::escape_invisible;
 pub use escape::escape_to_one_line;
+pub(crate) use escape::{escape_invisible, short_list};
 pub use field::Field;
 
 use std::fmt;

@@ -16,7 +16,7 @@ use crate::base::object::Object;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::model::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_TEST};
-use crate::run::restore::diagnosis::stored_failure_record;
+use crate::recover::diagnosis::stored_failure_record;
 use std::collections::BTreeSet;
 
 /// Error for an input path that is inside the world.

@@ -6,7 +6,7 @@ use super::files::read_file;
 use super::project::Project;
 use super::repository::walk::{Excludes, PathFilter, normalize};
 use crate::api::policy::POLICY;
-use crate::cli::terminal::columns::short_list;
+use crate::base::object::short_list;
 
 pub(crate) fn files_with_policies(path: &Path) -> Vec<PathBuf> {
     // A CRD and a patch name the kind too, but not at the top level.

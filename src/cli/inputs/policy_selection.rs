@@ -14,8 +14,7 @@ use super::policy_candidates::{
 use crate::api::policy::edition::Edition;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
-use crate::base::object::Object;
-use crate::cli::terminal::columns::short_list;
+use crate::base::object::{Object, short_list};
 use crate::guard::policy::weakening::{self, KEEP_VOLUMES, Weakening};
 use crate::guard::policy::{PolicySet, built_in_policies};
 

@@ -7,7 +7,7 @@ use crate::cli::terminal::style::Paint;
 
 /// Returns the line that lists the findings which a base revision has too, if there are any.
 pub(crate) fn known_line(base: &str, known: &std::collections::BTreeSet<String>) -> Option<String> {
-    let names = crate::cli::terminal::columns::short_list(known);
+    let names = crate::base::object::short_list(known);
     known.first().map(|_| {
         format!(
             "already in {base}, and so no failure ({}): {names}; leave out --base to see them",
@@ -19,7 +19,7 @@ pub(crate) fn known_line(base: &str, known: &std::collections::BTreeSet<String>)
 /// Returns the last line of a comparison with a base revision, which names what fails it.
 pub(crate) fn gate_line(base: &str, failing: impl Iterator<Item = String>) -> String {
     let base = crate::base::object::escape_to_one_line(base);
-    match crate::cli::terminal::columns::short_list(failing).as_str() {
+    match crate::base::object::short_list(failing).as_str() {
         "" => format!("passed: nothing new since {base} fails the gate"),
         names => format!("failed, new since {base}: {names}"),
     }

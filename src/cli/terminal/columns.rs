@@ -47,19 +47,6 @@ pub(crate) fn qualified(namespace: &str, name: &str) -> String {
     }
 }
 
-/// Returns the first few of the different names on one line, and the number of the others.
-pub(crate) fn short_list<N: AsRef<str>>(names: impl IntoIterator<Item = N>) -> String {
-    const MAX_NAMED: usize = 4;
-    let mut seen = std::collections::BTreeSet::new();
-    let names =
-        names.into_iter().map(|name| crate::base::object::escape_to_one_line(name.as_ref()));
-    let names: Vec<String> = names.filter(|name| seen.insert(name.clone())).collect();
-    match names.split_at(names.len().min(MAX_NAMED)) {
-        (named, []) => named.join(", "),
-        (named, others) => format!("{} and {} more", named.join(", "), others.len()),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

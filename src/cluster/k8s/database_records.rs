@@ -9,14 +9,14 @@ use crate::base::object::{Object, ObjectRef};
 use crate::model::inventory::{CLAIM, DELETION_NOTICE, RESTORE_TEST};
 use crate::run::history::HISTORY_PAGE;
 
-/// Start of the names of the claims and pods with which `undelete` reads a volume.
-pub(crate) const INSPECTION_PREFIX: &str = "firebreak-inspect-";
-
 pub(crate) const PREFIX: &str = "database-";
 pub(crate) const NAMESPACE_LABEL: &str = "firebreak.dev/database-namespace";
 
 /// Label of the page of a database that exists, with the hash of what the record was made from.
 pub(crate) const VERSION_LABEL: &str = "firebreak.dev/database-version";
+
+/// Label of the pages that the admission policy on Secrets takes as its parameters.
+const SECRETS_LABEL: &str = "firebreak.dev/protects-secrets";
 
 /// Selects the pages that are history, and so leaves out those.
 pub(crate) const WITHOUT_EXISTING: &str = "!firebreak.dev/database-version";
@@ -72,6 +72,10 @@ pub(crate) async fn store(
     if let Some(version) = version {
         value["metadata"]["labels"][VERSION_LABEL] = version.to_string().into();
     }
+    if record.gone_at.is_none() && !record.protected_secrets.is_empty() {
+        value["metadata"]["labels"][SECRETS_LABEL] = "true".into();
+    }
+
     let Some(stored) = client.get(&reference).await? else {
         return client.create(&object(value)?, false).await.map(drop);
     };

@@ -333,14 +333,20 @@ impl DynamicClient {
 
     /// Gets an object with the permission to list its kind.
     pub(crate) async fn list_one(&self, object: &ObjectRef) -> Result<Option<Object>, ApiError> {
-        let params = ListParams::default().fields(&format!("metadata.name={}", object.name));
-        match with_timeout(self.api(object)?.list(&params)).await {
-            Ok(found) => {
-                found.items.first().map(|item| list_item_to_object(item, object)).transpose()
-            }
+        match self.list_one_of_served_kind(object).await {
             Err(missing) if missing.is_not_found() => Ok(None),
-            Err(other) => Err(other),
+            other => other,
         }
+    }
+
+    /// Does the same, but fails with "not found" if the cluster does not serve the kind.
+    pub(crate) async fn list_one_of_served_kind(
+        &self,
+        object: &ObjectRef,
+    ) -> Result<Option<Object>, ApiError> {
+        let params = ListParams::default().fields(&format!("metadata.name={}", object.name));
+        let found = with_timeout(self.api(object)?.list(&params)).await?;
+        found.items.first().map(|item| list_item_to_object(item, object)).transpose()
     }
 
     /// Returns the `Api` for the kind and namespace of `it`. An empty namespace means all

@@ -11,19 +11,36 @@ use super::dynamic::{ApiError, Consistency, DynamicClient, kind_ref, named_ref, 
 use super::stored_runs::created;
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::{Object, ObjectRef};
-use crate::run::restore::network::{
+use crate::operators::Undelete;
+use crate::recover::diagnosis::diagnose;
+use crate::recover::follow::Replay;
+use crate::recover::network::{
     CLUSTER_PLUGIN_POLICIES, Direction, NAMESPACED_PLUGIN_POLICIES, NETWORK_POLICY,
     NamespacePolicies,
 };
-use crate::run::restore::progress::Instance;
-use crate::run::restore::{CLAIM, Kind, Scratch};
+use crate::recover::plan::Surroundings;
+use crate::recover::progress::Instance;
+use crate::recover::{CLAIM, Kind, Scratch};
 
 const POD: Kind = ("", "v1", "Pod");
-pub(crate) const SERVICE: Kind = ("", "v1", "Service");
+const SERVICE: Kind = ("", "v1", "Service");
+const BUDGET: Kind = ("policy", "v1", "PodDisruptionBudget");
 
 /// Limits of the end of a log that is searched for the cause of a failure.
 const LOG_LINES: i64 = 500;
 const LOG_BYTES: i64 = 1 << 20;
+
+fn unreadable_policies(error: ApiError) -> ApiError {
+    match error {
+        ApiError::Rejected { code, message } => ApiError::Rejected {
+            code,
+            message: format!(
+                "failed to read the network policies, which the copy's own must not widen; an administrator can allow that: {message}"
+            ),
+        },
+        unavailable @ ApiError::Unavailable(_) => unavailable,
+    }
+}
 
 impl DynamicClient {
     pub(crate) async fn list_in(
@@ -35,8 +52,75 @@ impl DynamicClient {
         self.list(&kind_ref(group, version, kind, namespace), labels, Consistency::Latest).await
     }
 
+    /// Lists what the planner needs of a namespace, all at once. A new database needs no network policy, but must keep
+    /// clear of the budgets and poolers there.
+    pub(crate) async fn surroundings(
+        &self,
+        namespace: &str,
+        method: RestoreMethod,
+        is_for_new_database: bool,
+    ) -> Result<Surroundings, ApiError> {
+        let list = async |kinds: Vec<Kind>| {
+            let lists = kinds.into_iter().map(|kind| self.list_in(kind, namespace, ""));
+            Ok::<_, ApiError>(try_join_all(lists).await?.concat())
+        };
+        let resource = method.kinds()[0];
+        let (mut budgets, mut companions) = (Vec::new(), Vec::new());
+        if is_for_new_database {
+            budgets.push(BUDGET);
+            if let Some(own) = Undelete::of(resource.0).and_then(|own| own.companions.as_ref()) {
+                companions.extend(own.kinds.iter().map(|kind| (resource.0, own.version, *kind)));
+            }
+        }
+        let network_policies = async {
+            if is_for_new_database {
+                return Ok(Vec::new());
+            }
+            self.all_network_policies(namespace).await.map_err(unreadable_policies)
+        };
+
+        let (resources, backups, services, network_policies, budgets, companions) = tokio::try_join!(
+            list(vec![resource]),
+            list(Vec::from_iter(method.backup_kind())),
+            list(vec![SERVICE]),
+            network_policies,
+            list(budgets),
+            list(companions),
+        )?;
+        Ok(Surroundings { resources, backups, services, network_policies, budgets, companions })
+    }
+
+    /// Reads all that shows how far a restore is.
+    pub(crate) async fn observe_restore(
+        &self,
+        namespace: &str,
+        name: &str,
+        method: RestoreMethod,
+        selector: &str,
+        now: Timestamp,
+    ) -> Result<Instance, ApiError> {
+        let mut replay = Replay::default();
+        let mut instance = self.instance(namespace, name, method, selector).await?;
+        instance.refusals = self.refusals(namespace, name, &instance).await?;
+
+        if let Some((pod, containers)) = instance.suspect(now) {
+            let log = self.logs(namespace, pod, &containers).await;
+            instance.diagnosis = diagnose(&log);
+            if instance.diagnosis.is_some() {
+                replay.read(&log);
+            }
+        }
+        if method.replays_wal() {
+            for (pod, containers) in instance.completed() {
+                replay.read(&self.logs(namespace, pod, &containers).await);
+            }
+        }
+        instance.replay = replay;
+        Ok(instance)
+    }
+
     /// Gets the objects of an instance, and the pods that a label selector finds.
-    pub(crate) async fn instance(
+    async fn instance(
         &self,
         namespace: &str,
         name: &str,
@@ -79,7 +163,7 @@ impl DynamicClient {
     }
 
     /// Returns the ends of the logs of some containers of a pod. One that cannot be read is left out.
-    pub(crate) async fn logs(&self, namespace: &str, pod: &str, containers: &[&str]) -> String {
+    async fn logs(&self, namespace: &str, pod: &str, containers: &[&str]) -> String {
         let pods: Api<Pod> = Api::namespaced(self.client(), namespace);
         let mut logs = String::new();
         for container in containers {
@@ -101,7 +185,7 @@ impl DynamicClient {
 
     /// Lists why controllers failed to create the instance's pods, if it has none that runs. A
     /// refusal from before the latest pod was created has been overcome.
-    pub(crate) async fn refusals(
+    async fn refusals(
         &self,
         namespace: &str,
         name: &str,
@@ -131,10 +215,7 @@ impl DynamicClient {
     }
 
     /// Lists the policies of every API that may apply to an instance's pods.
-    pub(crate) async fn all_network_policies(
-        &self,
-        namespace: &str,
-    ) -> Result<Vec<Object>, ApiError> {
+    async fn all_network_policies(&self, namespace: &str) -> Result<Vec<Object>, ApiError> {
         let namespaced = NAMESPACED_PLUGIN_POLICIES.into_iter().chain([NETWORK_POLICY]);
         let kinds = namespaced
             .map(|kind| (kind, namespace))

@@ -86,6 +86,12 @@ impl Confirmation {
         }
     }
 
+    /// Whether it was given within this time.
+    pub(crate) fn is_fresh(&self, max_age: Duration, now: Timestamp) -> bool {
+        let age = self.time.and_then(|time| age_of(time, now));
+        self.is_given && age.is_some_and(|age| age <= max_age)
+    }
+
     /// Says why it no longer counts for a request, if it was given once.
     pub(super) fn lapse(
         &self,

@@ -92,10 +92,13 @@ impl<'i> Guarded<'i> {
         // An operator switches over before it removes the primary. Without one, only a known primary is evidence.
         let spares_primary = cause == Cause::ScaleDown
             && (self.operator().is_some() || outlook.lost_primary().is_none());
+        let takes_absent_primary =
+            destroyed.iter().any(|volume| database.may_be_of_absent_primary(volume));
         match outlook.copy_loss() {
             CopyLoss::Last => Effect::LastCopy,
             CopyLoss::Quorum => Effect::Quorum,
             CopyLoss::Primary if !spares_primary => Effect::Primary,
+            CopyLoss::Spare if takes_absent_primary && cause == Cause::Deletion => Effect::Primary,
             CopyLoss::Primary | CopyLoss::Spare => Effect::SpareCopy,
         }
     }

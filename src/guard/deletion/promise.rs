@@ -63,9 +63,13 @@ impl DataLoss<'_> {
             Start::ByHand if self.is_kept_by_firebreak() || self.effect == Effect::Kept => {
                 "firebreak has no rule for which member must start first".to_owned()
             }
+            Start::Alone(_) if way.may_miss_failover() => {
+                "another member may take over while it is being deleted".to_owned()
+            }
             Start::All
             | Start::AllAfter(_)
             | Start::Alone(_)
+            | Start::AfterComparison
             | Start::ByHand
             | Start::Impossible => "not all of its volumes are kept".to_owned(),
         })
@@ -139,8 +143,12 @@ impl DataLoss<'_> {
         }
         let volumes = self.terminating_volumes(inventory);
         let purpose = if !way.missing.is_empty() {
-            let needs =
-                format!(" also needs what goes with it: {}; save that first", list(&way.missing));
+            let logins =
+                if way.new_logins.is_empty() { "" } else { ", with the clients' passwords" };
+            let needs = format!(
+                " also needs what goes with it: {}; save that first{logins}",
+                list(&way.missing)
+            );
             advice!["an administrator who runs ", command, needs]
         } else if !volumes.is_empty() {
             "its disk stays, so save the PersistentVolume first, and create it again afterwards"
@@ -177,23 +185,33 @@ impl DataLoss<'_> {
         names.dedup();
 
         let get = command!("kubectl get --namespace {}", namespace);
-        let mut read = get.clone().args(names).args(["-o", "json"]);
+        let mut read = get.clone().args(&names).args(["--ignore-not-found", "-o", "json"]);
         // An account is of no use without its permissions.
         if needs().any(|need| need.kind == "ServiceAccount") {
-            read = read.shell(Shell::And).append(get).args(["roles,rolebindings", "-o", "json"]);
+            let of_roles = get.clone().args(["roles,rolebindings", "-o", "json"]);
+            read = read.shell(Shell::And).append(of_roles);
         }
+
         let uid = self.group.identity().map_or("", |identity| &identity.uid);
         let file = saved_file_name(namespace, &self.group.name, uid);
-        // A pipe from kubectl would exit with 0 if an object is forbidden or already gone, and would overwrite an earlier
-        // file that has it.
-        Command::default()
+        let draft = format!("{file}.new");
+
+        // The first call names the objects that are already gone. A pipe from kubectl would exit with 0 if an object is
+        // forbidden. An earlier file may have what is gone by now, so it stays, behind the newer versions.
+        get.args(&names)
+            .args(["-o", "name"])
+            .shell(Shell::Then)
             .shell(Shell::Privately)
             .shell(Shell::Collect)
             .append(read)
             .shell(Shell::PassOnIfComplete)
             .append(command!("kubectl patch --local -f - --type merge -p {} -o json", DETACH))
             .shell(Shell::ToFile)
-            .arg(file)
+            .arg(&draft)
+            .append(command!("&& touch {} && cat {}", file, file))
+            .shell(Shell::ToEndOfFile)
+            .arg(&draft)
+            .append(command!("&& mv {} {}", draft, file))
             .shell(Shell::End)
     }
 }

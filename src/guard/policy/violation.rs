@@ -104,6 +104,7 @@ impl Violation {
         let of_updates = [
             Reason::DatabaseRemoved,
             Reason::EmptySuccessor,
+            Reason::RestoreOverwritesClaims,
             Reason::VolumeShared,
             Reason::BackupArchiveShared,
         ];

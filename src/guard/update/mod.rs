@@ -15,6 +15,7 @@ mod part;
 mod operated;
 mod resource;
 mod successor;
+mod restore;
 mod support;
 mod confirmation;
 mod verdict;
@@ -75,7 +76,12 @@ pub(crate) fn judge(
     request: &Request,
     now: Timestamp,
 ) -> Option<Verdict> {
-    let harms = harms(request, inventory);
+    let mut harms = harms(request, inventory);
+    // A repository shows neither claims nor backups, so only a request to a cluster is judged as a restore.
+    if let Some(change) = Change::of(request, inventory) {
+        harms.extend(restore::harms(&change, now));
+    }
+
     if harms.is_empty() || is_by_controller(request, inventory, policies) {
         return None;
     }

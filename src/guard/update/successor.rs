@@ -19,6 +19,11 @@ enum Likeness {
     Same,
 }
 
+/// Whether a new database would have a claim of this name.
+pub(super) fn has_name_of_claim(new: &Object, claim: &str) -> bool {
+    likeness(new, claim) == Some(Likeness::Same)
+}
+
 fn likeness(new: &Object, claim: &str) -> Option<Likeness> {
     let reference = new.reference();
     let name = &reference.name;

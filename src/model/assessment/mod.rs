@@ -10,6 +10,7 @@ mod health;
 mod holders;
 mod restore_points;
 mod archive;
+mod bases;
 mod shared_archives;
 mod plan;
 mod bucket_server;
@@ -22,6 +23,7 @@ mod outlook;
 mod removal;
 mod way_back;
 mod remnants;
+mod spare;
 mod downtime;
 mod omens;
 
@@ -34,6 +36,7 @@ use crate::model::inventory::{
 };
 pub use archive::Archive;
 pub(crate) use archive::Reach;
+pub(crate) use bases::Base;
 pub(crate) use downtime::{Absence, DownMember};
 pub(crate) use drills::Evidence;
 pub(crate) use health::{Health, MemberCount};
@@ -48,9 +51,12 @@ pub(crate) use removal::RemovalHazard;
 pub use restore_points::NoBackup;
 pub(crate) use restore_points::{Backup, Flaw};
 pub(crate) use shared_archives::{SharedArchives, archives_of};
+pub(crate) use spare::has_data_of;
 pub(crate) use survival::{Loss, Placement, Survival};
 pub(crate) use volumes::{VolumeHazard, ephemeral_engine, is_cache, volume_hazard};
-pub(crate) use way_back::{Layout, Remnants, Start, WayBack, split_ordinal, whole_members};
+pub(crate) use way_back::{
+    LastPrimary, Layout, Remnants, Start, WayBack, split_ordinal, whole_members,
+};
 
 /// Age at which a daily backup is overdue, where no policy sets a limit.
 pub(crate) const DEFAULT_BACKUP_MAX_AGE: Duration = Duration::from_hours(26);

@@ -1,8 +1,8 @@
 //! What a request leaves of a database. Whether it deletes a pod or a claim, evicts, taints, deletes a node or scales
 //! down, it comes to the same: some members are gone. A copy of the database without them answers for all of these.
 
-use super::{Assessment, VolumeHazard, is_cache, volume_hazard};
-use crate::model::inventory::{ClaimState, EngineFacts, PodId, Quorum, Writer, to_u32};
+use super::{Assessment, Primary, VolumeHazard, is_cache, volume_hazard};
+use crate::model::inventory::{ClaimState, DataVolume, EngineFacts, PodId, Quorum, Writer, to_u32};
 use crate::operators::DatabaseOperator;
 
 /// A database without some of its members.
@@ -58,6 +58,38 @@ impl<'a> Assessment<'a> {
         let data = self.id().and_then(|id| self.inventory.data(id));
         let mut volumes = data.into_iter().flat_map(|data| &data.volumes);
         volumes.any(|own| own.member == Some(member) && own.state == ClaimState::Terminating)
+    }
+
+    /// Whether a member that is down may be the last primary, and so have writes that no other member has.
+    fn may_have_led(self, member: PodId) -> bool {
+        let facts = self.database;
+        // A majority has every acknowledged write.
+        if matches!(facts.quorum, Quorum::Majority(_)) {
+            return false;
+        }
+        match facts.writer {
+            Writer::Untold { probable: Some(last_known) } => last_known == member,
+            // A crashed primary loses its role, while the standbys keep theirs.
+            Writer::Untold { probable: None } => {
+                !facts.standbys.is_empty() && !facts.standbys.contains(&member)
+            }
+            Writer::Known(_) | Writer::Any { .. } => false,
+        }
+    }
+
+    /// Whether a volume without a pod may be that of the last primary.
+    pub(crate) fn may_be_of_absent_primary(self, volume: &DataVolume) -> bool {
+        let facts = self.database;
+        if volume.member.is_some()
+            || !matches!(facts.writer, Writer::Untold { .. })
+            || matches!(facts.quorum, Quorum::Majority(_))
+        {
+            return false;
+        }
+        match self.recorded_primary() {
+            Primary::Settled(name) => volume.member_name == name,
+            Primary::Changing | Primary::Unknown => !facts.standbys.is_empty(),
+        }
     }
 
     /// Counts the members that work, and whose claims stay.
@@ -218,7 +250,9 @@ impl Outlook<'_> {
         }
         let may_be_primary = match &facts.writer {
             Writer::Known(_) => self.lost_primary().is_some(),
-            Writer::Untold { .. } => takes_live_member,
+            Writer::Untold { .. } => {
+                takes_live_member || gone.iter().any(|member| database.may_have_led(*member))
+            }
             Writer::Any { .. } => false,
         };
         if may_be_primary { CopyLoss::Primary } else { CopyLoss::Spare }

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::way_back::{Layout, Remnants, WayBack, whole_members};
 use super::{Assessment, Loss};
 use crate::model::inventory::{
-    ClaimState, DataVolume, DatabaseData, Keeping, Need, Purpose, Writer,
+    ClaimState, DataVolume, DatabaseData, Keeping, Need, PodId, Purpose, Writer,
 };
 use crate::operators::{BackupPlugin, DatabaseOperator, Undelete};
 
@@ -19,7 +19,7 @@ pub(crate) enum Primary {
     Unknown,
 }
 
-impl Assessment<'_> {
+impl<'a> Assessment<'a> {
     pub(crate) fn recorded_primary(self) -> Primary {
         let resource = self.definition().and_then(|definition| definition.resource.as_deref());
         if let Some(resource) = resource
@@ -39,6 +39,48 @@ impl Assessment<'_> {
             }
             _ => Primary::Changing,
         }
+    }
+
+    /// Returns the member that takes its writes, if that is known and works.
+    pub(crate) fn working_primary(self) -> Option<PodId> {
+        let is_alone = self.group.members.len() == 1;
+        self.health().members_up().find(|member| is_alone || self.is_primary(*member))
+    }
+
+    /// Returns the volumes of the members that work and follow a primary that works. Their data is on that primary too.
+    pub(crate) fn standby_volumes(self) -> Vec<&'a DataVolume> {
+        let health = self.health();
+        let Writer::Known(primaries) = &self.database.writer else { return Vec::new() };
+        let &[primary] = primaries.as_slice() else { return Vec::new() };
+        if !health.is_up(primary) || self.recorded_primary() == Primary::Changing {
+            return Vec::new();
+        }
+
+        let data = self.id().and_then(|id| self.inventory.data(id));
+        let follows = |member: PodId| member != primary && health.is_up(member);
+        data.into_iter()
+            .flat_map(|data| &data.volumes)
+            .filter(|volume| volume.member.is_some_and(follows))
+            .collect()
+    }
+
+    /// Returns the Secrets without which its volumes or its backups cannot be read.
+    pub(crate) fn vital_secrets(self) -> BTreeSet<String> {
+        let data = self.id().and_then(|id| self.inventory.data(id));
+        let needs = data.map(|data| self.needs(data)).unwrap_or_default();
+        let mut names: BTreeSet<String> = needs
+            .into_iter()
+            .filter(|need| matches!(need.purpose, Purpose::Key | Purpose::Passwords))
+            .map(|need| need.name)
+            .collect();
+
+        if let Some(resource) =
+            self.definition().and_then(|definition| definition.resource.as_deref())
+            && let Some(operator) = DatabaseOperator::of_resource(resource)
+        {
+            names.extend((operator.data.backup_keys)(resource));
+        }
+        names
     }
 
     /// Plans the way back after a loss that deletes the claims which `is_deleted` selects.
@@ -73,6 +115,7 @@ impl Assessment<'_> {
         let mut missing = self.needs(data);
         missing.retain(|need| loss > Loss::Resource || need.goes_with_resource);
         let rule = layout.start_rule(&members);
+        let primary = layout.last_primary(&members, primary);
         Some(Remnants { rule, members, primary, chosen: None, missing }.plan())
     }
 

@@ -9,7 +9,8 @@ use super::bucket_server::BucketHazard;
 use super::drills::open_failures;
 use super::{Assessment, age_of};
 use crate::model::inventory::{
-    BackupFacts, Database, FailedDrill, Lack, LogArchive, LogUse, RestorePoint, Unseen,
+    BackupFacts, BackupSource, Database, FailedDrill, Lack, LogArchive, LogUse, RestorePoint,
+    Unseen,
 };
 
 /// A backup that counts.
@@ -85,6 +86,23 @@ impl<'a> Flaw<'a> {
             self.cause,
             Cause::Lacks(Lack::Confirmation(_)) | Cause::ArchiveUnknown | Cause::InFuture
         )
+    }
+
+    /// Whether even an attempt to restore the backup is pointless.
+    pub(super) fn rules_out_restore(self) -> bool {
+        match self.cause {
+            Cause::Lacks(Lack::PresentArchive) => self.point.destination.is_none(),
+            Cause::Expired(_)
+            | Cause::OldVersion { .. }
+            | Cause::Lacks(Lack::Store(_) | Lack::Base | Lack::Log) => true,
+            Cause::Lacks(_)
+            | Cause::FailedDrill(_)
+            | Cause::Bucket(_)
+            | Cause::ArchiveFails(_)
+            | Cause::ArchiveUnknown
+            | Cause::InFuture
+            | Cause::InVolume => false,
+        }
     }
 
     pub fn is_of_archive(self) -> bool {
@@ -275,6 +293,13 @@ impl<'a> Assessment<'a> {
             matches!(point.lack, Some(Lack::Store(_) | Lack::PresentArchive | Lack::Log))
         };
         self.facts().unseen.is_none() && self.facts().points.iter().all(is_gone)
+    }
+
+    /// Whether the VolumeSnapshot of this name is a copy of its data.
+    pub(crate) fn has_snapshot(self, wanted: &str) -> bool {
+        let facts = self.facts();
+        let is_wanted = |point: &RestorePoint| matches!(&point.source, BackupSource::Snapshot { name, .. } if name == wanted);
+        facts.snapshots.iter().any(|name| name == wanted) || facts.points.iter().any(is_wanted)
     }
 
     /// Returns the time since the database was created or last restored.

@@ -30,11 +30,21 @@ pub(crate) struct Remnants<'r> {
     pub(crate) rule: Option<StartRule>,
     /// Each member, and whether all of its volumes are left.
     pub(crate) members: BTreeMap<&'r str, bool>,
-    /// The member that was the primary at the end, if that is certain.
-    pub(crate) primary: Option<&'r str>,
+    pub(crate) primary: LastPrimary<'r>,
     /// The member that the user wants to start from.
     pub(crate) chosen: Option<&'r str>,
     pub(crate) missing: BTreeSet<Need>,
+}
+
+/// What is known of the member that was the primary at the end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LastPrimary<'p> {
+    Certain(&'p str),
+    /// It led when the deletion began, and another member may have taken over before all had stopped.
+    Likely(&'p str),
+    /// Another member may have taken over, and the volumes will show whether one has.
+    InVolumes,
+    Unknown,
 }
 
 /// The plan.
@@ -47,6 +57,7 @@ pub(crate) struct WayBack {
     pub(crate) new_logins: Vec<Need>,
     /// Whether the members that start have all that the database had.
     has_newest_data: bool,
+    may_miss_failover: bool,
 }
 
 /// Which members start on their old volumes.
@@ -57,6 +68,8 @@ pub(crate) enum Start {
     AllAfter(String),
     /// Only this one does. The others copy it, and their old volumes stay untouched.
     Alone(String),
+    /// Only one does, which a comparison of the volumes finds.
+    AfterComparison,
     /// All get their claims back, and a person has to decide on the order.
     ByHand,
     /// None can before a person has found the member with the newest data. The primary is named if its volumes are gone.
@@ -119,6 +132,23 @@ impl<'l> Layout<'l> {
         }
     }
 
+    /// Says how far the primary that was seen last can be trusted. Members that elect their own primary go on doing so
+    /// while they are deleted one by one, and clients go on writing to the new one.
+    pub(crate) fn last_primary<'p>(
+        self,
+        members: &BTreeMap<&str, bool>,
+        last_seen: Option<&'p str>,
+    ) -> LastPrimary<'p> {
+        let Some(primary) = last_seen else { return LastPrimary::Unknown };
+        if members.len() == 1 || self.start_rule(members) != Some(StartRule::PrimaryFirst) {
+            LastPrimary::Certain(primary)
+        } else if self.engine == "postgresql" && members.values().all(|is_whole| *is_whole) {
+            LastPrimary::InVolumes
+        } else {
+            LastPrimary::Likely(primary)
+        }
+    }
+
     pub(crate) fn start_rule(self, members: &BTreeMap<&str, bool>) -> Option<StartRule> {
         if let Some((operator, spec)) = self.operator {
             return (operator.data.restart.rule)(spec);
@@ -155,7 +185,10 @@ impl Remnants<'_> {
         let start = self.start();
         let has_newest_data = match &start {
             Start::All => self.has_all_volumes(),
-            Start::AllAfter(member) | Start::Alone(member) => self.last_primary() == Some(member),
+            Start::AllAfter(member) | Start::Alone(member) => {
+                self.members.len() == 1 || self.primary == LastPrimary::Certain(member)
+            }
+            Start::AfterComparison => true,
             Start::ByHand | Start::Undecided(_) | Start::Impossible => false,
         };
         let (new_logins, missing) =
@@ -165,6 +198,7 @@ impl Remnants<'_> {
             missing,
             new_logins,
             has_newest_data: has_newest_data && self.rule.is_some(),
+            may_miss_failover: matches!(self.primary, LastPrimary::Likely(_)),
         }
     }
 
@@ -177,7 +211,13 @@ impl Remnants<'_> {
     }
 
     fn last_primary(&self) -> Option<&str> {
-        if self.members.len() == 1 { self.members.keys().next().copied() } else { self.primary }
+        if self.members.len() == 1 {
+            return self.members.keys().next().copied();
+        }
+        match self.primary {
+            LastPrimary::Certain(member) | LastPrimary::Likely(member) => Some(member),
+            LastPrimary::InVolumes | LastPrimary::Unknown => None,
+        }
     }
 
     fn start(&self) -> Start {
@@ -210,6 +250,7 @@ impl Remnants<'_> {
     fn start_from_primary(&self, start: fn(String) -> Start) -> Start {
         match self.chosen.or(self.last_primary()) {
             Some(member) if self.is_whole(member) => start(member.to_owned()),
+            None if self.primary == LastPrimary::InVolumes => Start::AfterComparison,
             primary => Start::Undecided(primary.map(str::to_owned)),
         }
     }
@@ -224,6 +265,11 @@ impl WayBack {
     /// Whether the database has every write once the missing objects exist again.
     pub(crate) fn has_every_write(&self) -> bool {
         self.has_newest_data
+    }
+
+    /// Whether it starts from the last known primary, although another member may have taken over since.
+    pub(crate) fn may_miss_failover(&self) -> bool {
+        self.may_miss_failover
     }
 
     /// Whether firebreak may say without a condition that `undelete` brings the database back.

@@ -85,7 +85,9 @@ pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
 pub(crate) use objects::spread::SpreadRule;
 pub(crate) use objects::template::ContainerPort;
-pub(crate) use objects::volumes::{FIRST_POLICY, Keeping, VOLUME_CREATED, Volume};
+pub(crate) use objects::volumes::{
+    FIRST_POLICY, INSPECTION_PREFIX, Keeping, VOLUME_CREATED, Volume,
+};
 pub(crate) use profile::ProfileFacts;
 pub(crate) use profile::{
     PROFILE, Profile, is_profile, profile_resources, shipped_profile_objects, shipped_profiles,

@@ -6,7 +6,7 @@
 
 use serde_json::{Value, json};
 
-use crate::run::restore::fields::items;
+use crate::recover::fields::items;
 
 /// Annotation of the instance's pods from which the script is projected.
 const SCRIPT_ANNOTATION: &str = "firebreak.dev/pg-ctl";

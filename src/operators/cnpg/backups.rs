@@ -6,6 +6,7 @@ use serde_json::Value;
 
 use super::archive::{Archive, Store};
 use super::first_backup::may_precede_archive;
+use crate::base::address::without_credentials;
 use crate::base::object::Object;
 use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::backups::records::OperationSchema;
@@ -71,6 +72,13 @@ fn snapshot_source(evidence: &Evidence<'_>, backup: &Object) -> BackupSource {
     }
 }
 
+fn snapshot_names(evidence: &Evidence<'_>) -> Vec<String> {
+    let label = "/metadata/labels/cnpg.io~1cluster";
+    let snapshots =
+        evidence.world.with_field(VOLUME_SNAPSHOT, evidence.namespace, label, evidence.name);
+    snapshots.iter().map(|snapshot| snapshot.reference().name.clone()).collect()
+}
+
 pub(super) fn method(backup: &Object) -> &str {
     let methods = ["/status/method", "/spec/method"].map(|field| text(backup.value(), field));
     methods.into_iter().find(|method| !method.is_empty()).unwrap_or_default()
@@ -89,6 +97,7 @@ pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
         major_version: count(evidence.value(), "/status/pgDataImageInfo/majorVersion"),
         log: log_archive(evidence),
         log_store: archives.first().map(|archive| archive.backup_store(evidence.world)),
+        snapshots: snapshot_names(evidence),
         ..evidence.backup_facts(&[])
     };
     for backup in BACKUPS.succeeded(evidence) {
@@ -126,6 +135,7 @@ fn add_backup<'e>(
     let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator) else {
         return;
     };
+    point.object = Some(backup.reference().name.clone());
     point.major_version = count(backup.value(), "/status/majorVersion");
     if method(backup) == SNAPSHOT {
         point.source = snapshot_source(evidence, backup);
@@ -133,7 +143,11 @@ fn add_backup<'e>(
         point.log_use = LogUse::Required;
         match store_of(evidence, archives, backup) {
             Ok(store) => point.store = store,
-            Err(lack) => point.lack = Some(lack),
+            Err(lack) => {
+                let path = backup.value()["status"]["destinationPath"].as_str();
+                point.destination = path.map(without_credentials);
+                point.lack = Some(lack);
+            }
         }
     }
 }

@@ -1,21 +1,21 @@
 //! Restores a CloudNativePG Cluster from its object store, in-tree or through the Barman Cloud
 //! plugin.
 
-use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::auto_conf::without_alter_system;
+use super::resources::{Backup, ClusterStatus};
 use crate::api::experiment::restore::RestoreMethod;
-use crate::run::restore::Drill;
-use crate::run::restore::fields::{condition, items, merged, pick, time, with_access_mode};
-use crate::run::restore::progress::{Instance, Progress, failure, reported, text};
-use crate::run::restore::reason::{Ending, UNSUPPORTED};
-use crate::run::restore::{Blueprint, Kind, Restore, postgres};
-use crate::run::suite::experiments::POSTGRES_TABLES;
+use crate::recover::Drill;
+use crate::recover::checks::POSTGRES_TABLES;
+use crate::recover::fields::{condition, items, merged, pick, with_access_mode};
+use crate::recover::progress::{Instance, Progress, failure, reported};
+use crate::recover::reason::{Ending, UNSUPPORTED};
+use crate::recover::{Blueprint, Kind, Restore, postgres};
 
 const CLUSTER: Kind = ("postgresql.cnpg.io", "v1", "Cluster");
 const BACKUP: Kind = ("postgresql.cnpg.io", "v1", "Backup");
-const CLUSTER_LABEL: &str = "cnpg.io/cluster";
+pub(super) const CLUSTER_LABEL: &str = "cnpg.io/cluster";
 
 pub(super) const DRILL: Drill = Drill {
     method: RestoreMethod::CloudNativePG,
@@ -29,7 +29,8 @@ pub(super) const DRILL: Drill = Drill {
     patch_before_deletion: None,
     patch_while_terminating: None,
     orphaned_job: |_| None,
-    replacement: Some(replacement),
+    replays_wal: true,
+    replacement: Some(super::replacement::REPLACEMENT),
     caveat: None,
 };
 
@@ -52,13 +53,8 @@ const COPIED: [&str; 15] = [
 ];
 
 fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
-    let source = &restored_spec(restore)?;
+    let source = &with_target(restore, restored_spec(restore)?)?;
     let name = restore.scratch.name();
-    let backup_finished_at =
-        latest_backup(restore, restore.target_time().unwrap_or(Timestamp::MAX));
-    if latest_backup(restore, Timestamp::MAX).is_none() && restore.source.never_backed_up {
-        return Err(restore.no_backup("none has completed"));
-    }
     let mut claims = Vec::new();
     let mut storage = |source: &Value| {
         let (storage, claim) = storage(restore, source)?;
@@ -85,8 +81,8 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "storage": storage(&source["storage"]),
         "walStorage": storage(&source["walStorage"]),
         "tablespaces": (!tablespaces.is_empty()).then_some(tablespaces),
-        "bootstrap": {"recovery": recovery(restore, source)?},
-        "externalClusters": [source["externalClusters"][0]],
+        "bootstrap": {"recovery": recovery(restore, source)},
+        "externalClusters": source["bootstrap"]["recovery"]["source"].is_string().then(|| [&source["externalClusters"][0]]),
     });
     Ok(Blueprint {
         specs: vec![merged(
@@ -94,17 +90,11 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
             &without_alter_system(restore.source.resource),
         )],
         claims,
-        pod_labels: json!({
-            CLUSTER_LABEL: name, "cnpg.io/instanceName": format!("{name}-1"),
-            "cnpg.io/instanceRole": "primary", "cnpg.io/podRole": "instance", "role": "primary",
-            "app.kubernetes.io/component": "database", "app.kubernetes.io/instance": name,
-            "app.kubernetes.io/managed-by": "cloudnative-pg", "app.kubernetes.io/name": "postgresql",
-        }),
+        pod_labels: member_labels(&name, "primary"),
         job_labels: Some(json!({
             CLUSTER_LABEL: name, "cnpg.io/instanceName": format!("{name}-1"),
             "cnpg.io/jobRole": "full-recovery",
         })),
-        backup_finished_at,
     })
 }
 
@@ -124,33 +114,45 @@ fn restored_spec(restore: &Restore<'_>) -> Result<Value, Ending> {
 
 /// Returns `bootstrap.recovery`. The instance uses the source's application Secret, because the
 /// operator would otherwise give the application user a new password.
-fn recovery(restore: &Restore<'_>, source: &Value) -> Result<Value, Ending> {
+fn recovery(restore: &Restore<'_>, source: &Value) -> Value {
     // The operator creates no application Secret for a replica cluster.
     let is_replica = source["replica"]["enabled"] == true;
     let secret = (!is_replica).then(|| json!({"name": format!("{}-app", restore.source.name)}));
-    let own = json!({"secret": secret, "recoveryTarget": recovery_target(restore)?});
-    Ok(merged(own, &source["bootstrap"]["recovery"]))
+    merged(merged(json!({}), &json!({"secret": secret})), &source["bootstrap"]["recovery"])
 }
 
-/// Returns null for all that is archived.
-fn recovery_target(restore: &Restore<'_>) -> Result<Value, Ending> {
-    let Some(name) = restore.backup else {
-        return Ok(json!(restore.postgres_target_time().map(|it| json!({"targetTime": it}))));
+/// Takes the spec that restores all of the present archive, and returns the one for this restore.
+pub(super) fn with_target(restore: &Restore<'_>, spec: Value) -> Result<Value, Ending> {
+    let target = if let Some(name) = restore.target.backup() {
+        let completed =
+            Backup::completed(&restore.source.surroundings.backups, restore.source.name);
+        let backup = restore.named_backup(name, completed)?;
+        json!({"backupID": backup.status.backup_id, "targetImmediate": true})
+    } else {
+        json!(restore.postgres_target_time().map(|time| json!({"targetTime": time})))
     };
-    let backup = restore.named_backup(name, "/spec/cluster/name", |backup| {
-        backup["status"]["phase"] == "completed" && backup["spec"]["method"] != "volumeSnapshot"
-    })?;
-    Ok(json!({"backupID": backup["status"]["backupId"], "targetImmediate": true}))
+    let mut changes = json!({"bootstrap": {"recovery": {"recoveryTarget": target}}});
+
+    // The operator then takes the place of the archive, and its keys, from the status of the Backup.
+    if let Some(base) = restore.base.filter(|base| base.is_in_earlier_archive) {
+        changes["bootstrap"]["recovery"]["backup"] = json!({"name": base.object});
+        changes["bootstrap"]["recovery"]["source"] = Value::Null;
+    }
+    if let Some(image) = ClusterStatus::of(restore.source.resource).image_of_data() {
+        changes["imageName"] = image.into();
+        changes["imageCatalogRef"] = Value::Null;
+    }
+    Ok(merged(spec, &changes))
 }
 
-fn replacement(restore: &Restore<'_>, spec: Value) -> Result<Value, Ending> {
-    let recovery = json!({"recoveryTarget": recovery_target(restore)?});
-    // Further Services have fixed names, which the source still uses.
-    let mut spec = merged(spec, &json!({"bootstrap": {"recovery": recovery}}));
-    if let Some(Value::Object(services)) = spec.pointer_mut("/managed/services") {
-        services.remove("additional");
-    }
-    Ok(spec)
+/// Returns the labels that the operator gives a member with this role.
+pub(super) fn member_labels(cluster: &str, role: &str) -> Value {
+    json!({
+        CLUSTER_LABEL: cluster, "cnpg.io/instanceName": format!("{cluster}-1"),
+        "cnpg.io/instanceRole": role, "cnpg.io/podRole": "instance", "role": role,
+        "app.kubernetes.io/component": "database", "app.kubernetes.io/instance": cluster,
+        "app.kubernetes.io/managed-by": "cloudnative-pg", "app.kubernetes.io/name": "postgresql",
+    })
 }
 
 /// Returns a storage configuration like the source's, and the claim that results from it.
@@ -169,26 +171,9 @@ fn storage(restore: &Restore<'_>, source: &Value) -> Option<(Value, Value)> {
     Some((json!({"size": size, "pvcTemplate": claim}), claim))
 }
 
-/// Returns the completion time of the latest backup in the object store, up to a time.
-fn latest_backup(restore: &Restore<'_>, until: Timestamp) -> Option<Timestamp> {
-    let cluster = restore.source.resource;
-    let is_own = |it: &&Value| {
-        it["spec"]["cluster"]["name"] == restore.source.name
-            && it["spec"]["method"] != "volumeSnapshot"
-            && it["status"]["phase"] == "completed"
-    };
-    let backups = restore.source.backups.iter().map(crate::base::object::Object::value);
-    let times = backups.filter(is_own).map(|it| &it["status"]["stoppedAt"]);
-    let reported = &cluster["status"]["lastSuccessfulBackupByMethod"]["barmanObjectStore"];
-    let created = time(&cluster["metadata"]["creationTimestamp"]);
-    let times = times.chain([reported]).filter_map(time).filter(|it| *it <= until);
-    // An earlier backup belongs to a deleted Cluster of the same name.
-    times.filter(|it| Some(*it) >= created).max()
-}
-
 fn progress(instance: &Instance, cluster: &Value) -> Progress {
-    let status = &cluster["status"];
-    let phase = format!("{} {}", text(&status["phase"]), text(&status["phaseReason"]));
+    let status = ClusterStatus::of(cluster);
+    let phase = format!("{} {}", status.phase, status.phase_reason);
     if condition(cluster, "Ready")["status"] == "True" {
         instance.ready_server(("cnpg.io/podRole", "instance"), None)
     } else if phase.contains("unrecoverable") {

@@ -16,7 +16,9 @@ mod first_backup;
 mod restores;
 mod schedules;
 mod timeline;
+mod resources;
 mod drill;
+mod replacement;
 mod auto_conf;
 mod vitals;
 
@@ -116,6 +118,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         }),
         deletes_backups: true,
         restored_with: "create a Cluster whose `spec.bootstrap.recovery` names an entry of `spec.externalClusters` with this store and serverName",
+        requested_restore: restores::from_snapshot_alone,
         backup_objects: plugin::stores,
         archive: Some(archive::SETTING),
         snapshot_owner: Some(CNPG_BACKUP),

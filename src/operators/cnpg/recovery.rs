@@ -3,7 +3,7 @@
 use serde_json::{Map, Value, json};
 
 use crate::base::object::Object;
-use crate::run::restore::fields::{items, merged, pick};
+use crate::recover::fields::{items, merged, pick};
 
 const ORIGIN: &str = "origin";
 

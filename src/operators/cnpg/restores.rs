@@ -13,6 +13,7 @@ use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::objects::lenient::{condition, count, list, text, timestamp};
 use crate::operators::cnpg::CNPG;
+use crate::operators::{RequestedRestore, RestoreEnd, RestoreOrigin};
 
 pub(super) const HEALTHY: &str = "Cluster in healthy state";
 
@@ -35,6 +36,19 @@ pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
             };
             is_healthy(it.value()) && (by_backup() || by_archive())
         })
+    })
+}
+
+/// Reads the restore of a Cluster that starts from snapshots, and names no archive to replay on them.
+pub(super) fn from_snapshot_alone(cluster: &Object) -> Option<RequestedRestore<'_>> {
+    let recovery = &cluster.value()["spec"]["bootstrap"]["recovery"];
+    let snapshot = recovery["volumeSnapshots"]["storage"]["name"].as_str()?;
+    if !text(recovery, "/source").is_empty() {
+        return None;
+    }
+    Some(RequestedRestore {
+        origin: RestoreOrigin::Snapshot(snapshot),
+        end: RestoreEnd::Backup { field: "spec.bootstrap.recovery.source" },
     })
 }
 

@@ -6,7 +6,7 @@ use super::recovery::{server_name, with_new_archive};
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
 use crate::operators::{CompanionKinds, Restart, StartRule, Undelete};
-use crate::run::restore::fields::pick;
+use crate::recover::fields::pick;
 
 pub(super) const UNDELETE: Undelete = Undelete {
     member_label: "cnpg.io/instanceName",
@@ -60,11 +60,20 @@ fn prepare(kind: &str, _: bool) -> Option<Value> {
 }
 
 fn generated_logins(cluster: &Object) -> Vec<Need> {
-    let mut methods = cluster.value()["spec"]["bootstrap"].as_object().into_iter().flatten();
-    if methods.any(|(_, method)| !method["secret"].is_null()) {
-        return Vec::new();
+    let spec = &cluster.value()["spec"];
+    let mut methods = spec["bootstrap"].as_object().into_iter().flatten();
+
+    let mut users = Vec::new();
+    if methods.all(|(_, method)| method["secret"].is_null()) {
+        users.push("app");
     }
-    vec![Need::secret(format!("{}-app", cluster.reference().name), Purpose::ClientLogin, true)]
+    if spec["enableSuperuserAccess"] == true && spec["superuserSecret"].is_null() {
+        users.push("superuser");
+    }
+
+    let name = &cluster.reference().name;
+    let login = |user| Need::secret(format!("{name}-{user}"), Purpose::ClientLogin, true);
+    users.into_iter().map(login).collect()
 }
 
 /// A schedule that has outlived the database would leave the new archive without a base until its next run.

@@ -6,12 +6,13 @@ use serde_json::{Value, json};
 
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::Object;
-use crate::run::restore::Drill;
-use crate::run::restore::fields::{condition, items, merged, pick, time};
-use crate::run::restore::progress::{Instance, Progress, failure, text};
-use crate::run::restore::reason::{Ending, UNSUPPORTED};
-use crate::run::restore::{Blueprint, Kind, Restore, postgres};
-use crate::run::suite::experiments::POSTGRES_TABLES;
+use crate::recover::Drill;
+use crate::recover::checks::POSTGRES_TABLES;
+use crate::recover::fields::{condition, items, merged, pick, time};
+use crate::recover::new_database::Replacement;
+use crate::recover::progress::{Instance, Progress, failure, text};
+use crate::recover::reason::Ending;
+use crate::recover::{Blueprint, Kind, Restore, postgres};
 
 const CLUSTER: Kind = ("postgres-operator.crunchydata.com", "v1beta1", "PostgresCluster");
 const CLUSTER_LABEL: &str = "postgres-operator.crunchydata.com/cluster";
@@ -30,8 +31,27 @@ pub(super) const DRILL: Drill = Drill {
     patch_before_deletion: None,
     patch_while_terminating: Some(nudge),
     orphaned_job: |_| None,
-    replacement: Some(replacement),
+    replays_wal: true,
+    replacement: Some(REPLACEMENT),
     caveat: None,
+};
+
+const KEEPS_ADDRESS: &str = "the address of that Service stays with the original";
+const FOR_OLD_NAMES: &str =
+    "that certificate is for the original's Services; clients that verify it need the new CA";
+
+const REPLACEMENT: Replacement = Replacement {
+    with_target: replacement,
+    exclusive_fields: &[
+        ("/service", KEEPS_ADDRESS),
+        ("/replicaService", KEEPS_ADDRESS),
+        ("/proxy/pgBouncer/service", KEEPS_ADDRESS),
+        ("/customTLSSecret", FOR_OLD_NAMES),
+        ("/customReplicationTLSSecret", FOR_OLD_NAMES),
+        ("/proxy/pgBouncer/customTLSSecret", FOR_OLD_NAMES),
+    ],
+    defaults: || json!({"port": 5432, "patroni": {"leaderLeaseDurationSeconds": 30, "port": 8008, "syncPeriodSeconds": 10}}),
+    pod_labels,
 };
 
 const COPIED: [&str; 8] = [
@@ -49,8 +69,8 @@ fn is_bucket(repo: &Value) -> bool {
     ["azure", "gcs", "s3"].iter().any(|provider| repo[provider].is_object())
 }
 
-/// Returns the repository to restore from, with the status of its latest backup if that has one.
-fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<(&Value, Option<&Value>)> {
+/// Returns the repository to restore from.
+fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<&Value> {
     let settings = &cluster["spec"]["backups"]["pgbackrest"];
     let status = &cluster["status"]["pgbackrest"];
     let repos = || items(&settings["repos"]).filter(|repo| is_usable(repo));
@@ -61,13 +81,13 @@ fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<(&Value
         .filter(|(_, backup)| backup["succeeded"].as_u64() > Some(0))
         .filter_map(|(name, backup)| Some((find(name)?, backup)))
         .max_by_key(|(_, backup)| time(&backup["completionTime"]));
-    if let Some((repo, backup)) = latest {
-        return Some((repo, Some(backup)));
+    if let Some((repo, _)) = latest {
+        return Some(repo);
     }
     let initial = items(&status["repos"])
         .filter(|repo| repo["replicaCreateBackupComplete"] == true)
         .find_map(|repo| find(&repo["name"]));
-    Some((initial.or_else(|| repos().next())?, None))
+    initial.or_else(|| repos().next())
 }
 
 /// Returns the `dataSource` that reads a bucket, with these settings for its Job. It needs nothing of the cluster that
@@ -85,8 +105,7 @@ fn from_bucket(spec: &Value, repo: &Value, job: &Value) -> Value {
 /// that the retention of new backups expires no old one.
 pub(super) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Option<Value> {
     let cluster = json!({"spec": spec, "status": status});
-    let (repo, _) =
-        newest_repo(&cluster, is_bucket).filter(|_| spec["standby"]["enabled"] != true)?;
+    let repo = newest_repo(&cluster, is_bucket).filter(|_| spec["standby"]["enabled"] != true)?;
     let settings = &spec["backups"]["pgbackrest"];
     let mut paths = json!({});
     for name in items(&settings["repos"])
@@ -115,12 +134,9 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let cluster = restore.source.resource;
     let name = restore.scratch.name();
     let source = &cluster["spec"];
-    let Some((repo, latest)) = newest_repo(cluster, |_| true) else {
+    let Some(repo) = newest_repo(cluster, |_| true) else {
         return Err(restore.no_backup("it has no pgBackRest repository"));
     };
-    if latest.is_none() && restore.source.never_backed_up {
-        return Err(restore.no_backup("none has completed"));
-    }
     let (instance, claims) = instance(restore, &source["instances"][0]);
     let postgresql = &source["patroni"]["dynamicConfiguration"]["postgresql"];
     let parameters = json!({"parameters": postgres::parameters(&postgresql["parameters"])});
@@ -156,16 +172,10 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     Ok(Blueprint {
         specs: vec![merged(pick(source, &COPIED), &own)],
         claims,
-        pod_labels: json!({
-            CLUSTER_LABEL: name, ROLE_LABEL: "master",
-            "postgres-operator.crunchydata.com/data": "postgres",
-            "postgres-operator.crunchydata.com/instance-set": "scratch",
-            "postgres-operator.crunchydata.com/patroni": format!("{name}-ha"),
-        }),
+        pod_labels: member_labels(&name, "scratch", "master"),
         job_labels: Some(json!({
             CLUSTER_LABEL: name, RESTORE_LABEL: "",
         })),
-        backup_finished_at: latest.and_then(|it| time(&it["completionTime"])),
     })
 }
 
@@ -193,18 +203,37 @@ fn restore_options<'l>(
 
 /// Returns none for all that is archived.
 fn target_options(restore: &Restore<'_>) -> Vec<String> {
-    match (restore.backup, restore.postgres_target_time()) {
+    match (restore.target.backup(), restore.postgres_target_time()) {
         (Some(label), _) => vec!["--type=immediate".to_owned(), format!("--set={label}")],
         (None, Some(time)) => vec!["--type=time".to_owned(), format!("--target=\"{time}\"")],
         (None, None) => Vec::new(),
     }
 }
 
-fn replacement(restore: &Restore<'_>, mut spec: Value) -> Result<Value, Ending> {
-    if spec["service"]["nodePort"].is_number() {
-        let message = "its Service has a fixed nodePort, which two databases cannot share";
-        return Err(Ending::new(UNSUPPORTED, message));
+fn member_labels(cluster: &str, instance_set: &str, role: &str) -> Value {
+    json!({
+        CLUSTER_LABEL: cluster, ROLE_LABEL: role,
+        "postgres-operator.crunchydata.com/data": "postgres",
+        "postgres-operator.crunchydata.com/instance-set": instance_set,
+        "postgres-operator.crunchydata.com/patroni": format!("{cluster}-ha"),
+    })
+}
+
+fn pod_labels(cluster: &str, spec: &Value, _: &[Object]) -> Vec<Value> {
+    let mut all = Vec::new();
+    for (position, set) in items(&spec["instances"]).enumerate() {
+        let name = set["name"].as_str().filter(|name| !name.is_empty());
+        let name = name.map_or_else(|| format!("{position:02}"), str::to_owned);
+        all.extend(["master", "replica"].map(|role| member_labels(cluster, &name, role)));
     }
+    if spec["proxy"]["pgBouncer"].is_object() {
+        all.push(json!({CLUSTER_LABEL: cluster, ROLE_LABEL: "pgbouncer"}));
+    }
+    all
+}
+
+#[expect(clippy::unnecessary_wraps, reason = "other operators can refuse")]
+fn replacement(restore: &Restore<'_>, mut spec: Value) -> Result<Value, Ending> {
     spec["dataSource"]["pgbackrest"]["options"] = json!(target_options(restore));
     // Without a list, the user and the database are named after the cluster, and the new ones would be empty.
     if spec["users"].is_null() {

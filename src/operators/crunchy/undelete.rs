@@ -6,7 +6,7 @@ use super::{drill, instance_sets};
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
 use crate::operators::{PrimaryFirst, Restart, StartRule, Undelete};
-use crate::run::restore::fields::{items, merged};
+use crate::recover::fields::{items, merged};
 
 pub(super) const UNDELETE: Undelete = Undelete {
     member_label: "postgres-operator.crunchydata.com/instance",

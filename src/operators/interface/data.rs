@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use jiff::Timestamp;
 use serde_json::Value;
 
 use super::{ArchiveSetting, Restart};
@@ -37,6 +38,12 @@ pub(crate) struct DataFacts {
     pub(crate) restore_annotations: &'static [&'static str],
     /// Whether the update from one resource to another starts such a restore.
     pub(crate) restores_in_place: fn(&Object, &Object) -> bool,
+    /// Reads the restore that an object asks for: a restore object, or the resource of a database.
+    pub(crate) requested_restore: fn(&Object) -> Option<RequestedRestore<'_>>,
+    /// JSON pointers to the fields with which a new resource restores over the claims that it finds.
+    pub(crate) overwriting_sources: &'static [&'static str],
+    /// Returns the Secrets that may hold the key of its backups.
+    pub(crate) backup_keys: fn(&Object) -> Vec<String>,
     pub(crate) instance_sets: Option<InstanceSets>,
     /// Returns the other objects that say where the backups of a database are stored.
     pub(crate) backup_objects: fn(&World<'_>, &Group, &Object) -> Vec<Arc<Object>>,
@@ -78,6 +85,9 @@ impl DataFacts {
         keeps_claims: |_| false,
         restore_annotations: &[],
         restores_in_place: |_, _| false,
+        requested_restore: |_| None,
+        overwriting_sources: &[],
+        backup_keys: |_| Vec::new(),
         instance_sets: None,
         backup_objects: |_, _, _| Vec::new(),
         archive: None,
@@ -112,6 +122,28 @@ pub(crate) struct RestoreResource {
     pub(crate) kind: &'static str,
     /// JSON pointer to the name of the database.
     pub(crate) database: &'static str,
+}
+
+/// A restore that a user asks of an operator.
+pub(crate) struct RequestedRestore<'r> {
+    pub(crate) origin: RestoreOrigin<'r>,
+    pub(crate) end: RestoreEnd,
+}
+
+pub(crate) enum RestoreOrigin<'r> {
+    /// The backups of the database of this name, over which they are restored.
+    Database(&'r str),
+    /// The VolumeSnapshot of this name, for a new database.
+    Snapshot(&'r str),
+}
+
+/// Where the replay of the log ends.
+pub(crate) enum RestoreEnd {
+    Time(Timestamp),
+    /// No log is replayed, unless this field is set.
+    Backup {
+        field: &'static str,
+    },
 }
 
 /// Named sets of members. The operator deletes every member of a set that is removed or renamed, the primary too.

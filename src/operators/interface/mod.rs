@@ -17,11 +17,14 @@ use std::sync::LazyLock;
 use crate::backup::Dialect;
 use crate::base::object::Object;
 use crate::model::inventory::{Family, Group, Kind, has_finalizer};
-use crate::run::restore::Drill;
+use crate::recover::Drill;
 
 pub(crate) use archive::{ArchiveLocation, ArchiveSetting};
 pub(crate) use backups::{BackupPlugin, BackupResource, Completion, ManualBackup};
-pub(crate) use data::{ClaimDeletion, DataFacts, InstanceSets, LogicalDatabase, RestoreResource};
+pub(crate) use data::{
+    ClaimDeletion, DataFacts, InstanceSets, LogicalDatabase, RequestedRestore, RestoreEnd,
+    RestoreOrigin, RestoreResource,
+};
 pub(super) use kinds::kinds;
 pub(crate) use kinds::{OperatorKind, OtherResource};
 pub(crate) use pods::{PodHints, ProxyLabels};

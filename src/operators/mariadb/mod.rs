@@ -51,6 +51,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         claim_names: "storage-{name}-",
         ephemeral_volumes: &["spec.storage.ephemeral"],
         schedule_kinds: &[MARIADB_BACKUP.name(), MARIADB_PHYSICAL_BACKUP.name()],
+        overwriting_sources: &["/spec/bootstrapFrom"],
         restore: Some(RestoreResource { kind: "Restore", database: "/spec/mariaDbRef/name" }),
         logical_database: Some(LogicalDatabase {
             server: "/spec/mariaDbRef",

@@ -53,6 +53,7 @@ impl BackupHistory {
         for backup in &objects {
             let source = BackupSource::of_backup_object(backup, evidence.name);
             if let Some(point) = facts.add(backups.completed(backup), source) {
+                point.object = Some(backup.reference().name.clone());
                 locate(point, backup.value(), evidence);
                 if let Some(source) = snapshot_source(backup, evidence) {
                     point.source = source;
@@ -70,10 +71,13 @@ impl BackupHistory {
         facts.running = backups.running(evidence);
         let restorable = objects.iter();
         let restorable = restorable.filter_map(|it| time(it, "/status/latestRestorableTime"));
+
+        // Only a backup that the log can be replayed on closes a gap.
+        let newest_base = facts.points.iter().rfind(|point| point.log_use != LogUse::None);
         Self {
             restored: latest(&restores),
             restorable_until: restorable.max().filter(|at| Some(*at) >= facts.since),
-            has_gap: facts.points.last().is_some_and(|newest| Some(newest.time) == gap),
+            has_gap: newest_base.is_some_and(|newest| Some(newest.time) == gap),
             facts,
         }
     }
@@ -94,7 +98,7 @@ impl BackupHistory {
 }
 
 /// Whether a backup is one of XtraDB on a PersistentVolumeClaim. The operator refuses to replay binary logs on those.
-pub(in crate::operators) fn is_on_claim(backup: &Value, cluster: &Value) -> bool {
+fn is_on_claim(backup: &Value, cluster: &Value) -> bool {
     let storage = &cluster["spec"]["backup"]["storages"][text(backup, "/spec/storageName")];
     backup["kind"] == PXC_BACKUP.name()
         && match text(backup, "/status/destination") {

@@ -4,6 +4,7 @@ pub(super) mod image;
 pub(super) mod defaults;
 pub(super) mod members;
 pub(super) mod backups;
+pub(super) mod restores;
 
 use serde_json::Value;
 
@@ -14,6 +15,7 @@ use super::{
 use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::text;
+use crate::model::inventory::{Need, Purpose};
 
 /// The ServiceAccounts of all four. They are one list, because the generated webhook configurations have them
 /// in this order, and an upgrade should show no difference there.
@@ -115,4 +117,17 @@ pub(super) fn log_archive(database: &Object, storage: &Value) -> Vec<ArchiveLoca
         return Vec::new();
     }
     vec![ArchiveLocation::new(database, text(s3, "/endpointUrl"), &[bucket, text(s3, "/prefix")])]
+}
+
+/// Returns the Secrets with the passwords of the users in a resource's `spec.users`. The operator sets those in the
+/// database, and generates the ones that name no Secret.
+pub(super) fn client_logins(resource: &Object) -> Vec<Need> {
+    let generated = format!("{}-custom-user-secret", resource.reference().name);
+    let users = resource.value()["spec"]["users"].as_array().into_iter().flatten();
+    users
+        .map(|user| match user["passwordSecretRef"]["name"].as_str() {
+            Some(name) => Need::secret(name, Purpose::ClientLogin, false),
+            None => Need::secret(&generated, Purpose::ClientLogin, true),
+        })
+        .collect()
 }

@@ -39,6 +39,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             "spec.replsets.*.volumeSpec.hostPath",
         ],
         restored_with: "create a PerconaServerMongoDB with the same Secret of users, and a PerconaServerMongoDBRestore whose `spec.backupSource` names the destination and its store",
+        requested_restore: super::percona::restores::requested,
         restore: Some(RestoreResource {
             kind: "PerconaServerMongoDBRestore",
             database: "/spec/clusterName",

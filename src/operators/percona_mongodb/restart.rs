@@ -3,7 +3,7 @@
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::{Need, Purpose, has_finalizer};
-use crate::operators::{Restart, StartRule};
+use crate::operators::{Restart, StartRule, percona};
 use serde_json::Value;
 
 pub(super) const RESTART: Restart =
@@ -33,5 +33,9 @@ fn secrets(resource: &Object) -> Vec<Need> {
     let users = resource.value()["spec"]["secrets"]["users"].as_str();
     let users = users.unwrap_or("percona-server-mongodb-users");
     let passwords = Need::secret(users, Purpose::Passwords, deletes_secrets(resource));
-    encryption_key(resource).into_iter().chain([passwords]).collect()
+    encryption_key(resource)
+        .into_iter()
+        .chain([passwords])
+        .chain(percona::client_logins(resource))
+        .collect()
 }

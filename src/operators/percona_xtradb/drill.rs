@@ -1,18 +1,17 @@
 //! Restores a Percona XtraDB Cluster: an empty cluster is created first, and then a restore into it.
 
-use jiff::Timestamp;
+use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::{Object, ObjectRef};
 use crate::model::inventory::{is_scratch_name, parse_major_minor};
-use crate::operators::percona::backups::is_on_claim;
-use crate::run::restore::Drill;
-use crate::run::restore::fields::{items, merged, pick, time, with_access_mode};
-use crate::run::restore::progress::{Instance, Progress, failure, reported, text};
-use crate::run::restore::reason::{Ending, UNSUPPORTED};
-use crate::run::restore::{Blueprint, Kind, Restore};
-use crate::run::suite::experiments::MYSQL_TABLES;
+use crate::recover::Drill;
+use crate::recover::checks::MYSQL_TABLES;
+use crate::recover::fields::{items, merged, pick, time, with_access_mode};
+use crate::recover::progress::{Instance, Progress, failure, reported, text};
+use crate::recover::reason::{Ending, UNSUPPORTED};
+use crate::recover::{Blueprint, Kind, Restore};
 
 const GROUP: &str = "pxc.percona.com";
 const CLUSTER: Kind = (GROUP, "v1", "PerconaXtraDBCluster");
@@ -40,6 +39,7 @@ pub(super) const DRILL: Drill = Drill {
     patch_before_deletion: Some(patch_before_deletion),
     patch_while_terminating: None,
     orphaned_job,
+    replays_wal: false,
     replacement: None,
     caveat: Some(
         "drills of Percona XtraDB Cluster have never run with a real database; try this one outside production first",
@@ -81,7 +81,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
             with a scratch cluster; upgrade, or set native.restore.job";
         return Err(Ending::new(UNSUPPORTED, message));
     }
-    let (backup, finished) = backup(restore)?;
+    let backup = backup_name(restore)?;
     let volume = &source["pxc"]["volumeSpec"]["persistentVolumeClaim"];
     if !volume.is_object() {
         let message =
@@ -108,12 +108,9 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "pxc": merged(pick(&source["pxc"], &COPIED_FROM_MEMBERS), &members),
         "backup": pick(&source["backup"], &COPIED_FROM_BACKUP),
     });
-    let pitr = if is_on_claim(backup.value(), restore.source.resource) {
-        None
-    } else {
-        binary_logs(restore)?
-    };
-    let request = json!({"pxcCluster": name, "backupName": backup.reference().name, "pitr": pitr});
+    let takes_log = restore.base.is_some_and(|base| base.takes_log);
+    let pitr = if takes_log { binary_logs(restore)? } else { None };
+    let request = json!({"pxcCluster": name, "backupName": backup, "pitr": pitr});
     Ok(Blueprint {
         specs: vec![merged(pick(source, &COPIED), &own), merged(json!({}), &request)],
         claims: vec![claim],
@@ -126,43 +123,53 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         job_labels: Some(json!({
             CLUSTER_LABEL: name, "app.kubernetes.io/name": "percona-xtradb-cluster",
         })),
-        backup_finished_at: Some(finished),
     })
 }
 
-/// Returns the latest backup from which the point in time can be reached, and its completion time.
-fn backup<'r>(restore: &Restore<'r>) -> Result<(&'r Object, Timestamp), Ending> {
-    if let Some(name) = restore.backup {
-        restore
-            .named_backup(name, "/spec/pxcCluster", |it| it["status"]["state"] == "Succeeded")?;
+/// The fields of a PerconaXtraDBClusterBackup that a restore by name needs.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Backup {
+    spec: BackupSpec,
+    status: BackupStatus,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+struct BackupSpec {
+    pxc_cluster: String,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct BackupStatus {
+    state: String,
+}
+
+/// Returns the name of the backup to restore. Unlike the other operators, this one does not choose one by itself.
+fn backup_name<'r>(restore: &Restore<'r>) -> Result<&'r str, Ending> {
+    if let Some(name) = restore.target.backup() {
+        let is_completed = |object: &&Object| {
+            Backup::deserialize(object.value()).is_ok_and(|backup| {
+                backup.spec.pxc_cluster == restore.source.name && backup.status.state == "Succeeded"
+            })
+        };
+        let completed = restore.source.surroundings.backups.iter().filter(is_completed);
+        return restore.named_backup(name, completed.map(|object| (object, name)).collect());
     }
-    let until = restore.target_time().unwrap_or(restore.started_at);
-    let needs_log = restore.target_time().is_some();
-    let created = time(&restore.source.resource["metadata"]["creationTimestamp"]);
-    let usable = |backup: &'r Object| {
-        let it = backup.value();
-        let finished = time(&it["status"]["completed"])?;
-        let is_usable = it["spec"]["pxcCluster"] == restore.source.name
-            && it["status"]["state"] == "Succeeded"
-            && !backup.is_terminating()
-            && Some(finished) >= created
-            && finished <= until
-            && !(needs_log && is_on_claim(it, restore.source.resource))
-            && restore.backup.is_none_or(|name| backup.reference().name == name);
-        is_usable.then_some((backup, finished))
-    };
-    let all = restore.source.backups.iter().filter_map(usable);
-    let latest = all.max_by_key(|(_, finished)| *finished);
-    let place = if needs_log { " in S3 or Azure" } else { "" };
-    latest.ok_or_else(|| restore.no_backup(&format!("none succeeded{place} before {until:.0}")))
+
+    restore.base.and_then(|base| base.object).ok_or_else(|| match restore.target.time() {
+        Some(time) => restore.no_backup(&format!("none succeeded in S3 or Azure before {time:.0}")),
+        None => restore.no_backup("none has completed"),
+    })
 }
 
 /// Returns the `pitr` of the restore, if the source archives its binary logs.
 fn binary_logs(restore: &Restore<'_>) -> Result<Option<Value>, Ending> {
     let pitr = &restore.source.resource["spec"]["backup"]["pitr"];
     let from = json!({"storageName": pitr["storageName"]});
-    match (pitr["enabled"] == true, restore.target_time()) {
-        _ if restore.backup.is_some() => Ok(None),
+    match (pitr["enabled"] == true, restore.target.time()) {
+        _ if restore.target.backup().is_some() => Ok(None),
         (false, None) => Ok(None),
         (false, Some(_)) => Err(restore.no_backup("a point in time needs spec.backup.pitr")),
         (true, None) => Ok(Some(json!({"type": "latest", "backupSource": from}))),

@@ -36,6 +36,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         claim_names: "datadir-{name}-pxc-",
         ephemeral_volumes: &["spec.pxc.volumeSpec.emptyDir", "spec.pxc.volumeSpec.hostPath"],
         restored_with: "create a PerconaXtraDBCluster with the same Secret of users, and a PerconaXtraDBClusterRestore whose `spec.backupSource` names the destination and its store",
+        requested_restore: super::percona::restores::requested,
         restore: Some(RestoreResource {
             kind: "PerconaXtraDBClusterRestore",
             database: "/spec/pxcCluster",

@@ -2,7 +2,7 @@
 
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose, has_finalizer};
-use crate::operators::{Restart, StartRule};
+use crate::operators::{Restart, StartRule, percona};
 
 pub(super) const RESTART: Restart = Restart {
     rule: |_| Some(StartRule::TogetherAfterFirst),
@@ -24,5 +24,7 @@ fn secrets(resource: &Object) -> Vec<Need> {
     let default = format!("{}-secrets", resource.reference().name);
     let name = resource.value()["spec"]["secretsName"].as_str().unwrap_or(&default);
     let is_deleted = DELETE_CLAIMS.iter().any(|finalizer| has_finalizer(resource, finalizer));
-    vec![Need::secret(name, Purpose::Passwords, is_deleted)]
+    let mut needs = vec![Need::secret(name, Purpose::Passwords, is_deleted)];
+    needs.extend(percona::client_logins(resource));
+    needs
 }

@@ -7,7 +7,9 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use super::{ArchiveLocation, ArchiveSetting, values_at};
+use super::{
+    ArchiveLocation, ArchiveSetting, RequestedRestore, RestoreEnd, RestoreOrigin, values_at,
+};
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::{list, text};
 
@@ -16,6 +18,47 @@ pub(super) const RESTORE_ANNOTATIONS: &[&str] = &[
     "postgres-operator.crunchydata.com/pgbackrest-restore",
     "pgv2.percona.com/pgbackrest-restore",
 ];
+
+/// The sources from which a new cluster is restored, whatever its claims hold.
+pub(super) const DATA_SOURCES: &[&str] =
+    &["/spec/dataSource/pgbackrest", "/spec/dataSource/postgresCluster"];
+
+/// Reads a restore in place to a time, from a restore object or from the cluster's own spec.
+pub(super) fn restore_to_a_time(object: &Object) -> Option<RequestedRestore<'_>> {
+    let spec = &object.value()["spec"];
+    let (database, settings) = match spec["pgCluster"].as_str() {
+        Some(name) => (name, spec),
+        None => (object.reference().name.as_str(), &spec["backups"]["pgbackrest"]["restore"]),
+    };
+    if settings["clusterName"].as_str().is_some_and(|source| source != database) {
+        return None;
+    }
+
+    // The operator joins the options, and gives them to a shell.
+    let options: Vec<&str> = list(settings, "/options").iter().filter_map(Value::as_str).collect();
+    let options = options.join(" ");
+    let (_, rest) = options.split_once("--target=").or_else(|| options.split_once("--target "))?;
+    let target = rest.split(" --").next()?.trim_matches([' ', '"', '\'']);
+
+    // A time without a zone is in that of the container, which is UTC.
+    let time = target.parse().or_else(|_| format!("{}Z", target.trim_end_matches(" UTC")).parse());
+    Some(RequestedRestore {
+        origin: RestoreOrigin::Database(database),
+        end: RestoreEnd::Time(time.ok()?),
+    })
+}
+
+/// Returns the Secrets with the settings of pgBackRest, if a repository is encrypted. One of them has its passphrase.
+pub(super) fn cipher_secrets(cluster: &Object) -> Vec<String> {
+    let settings = &cluster.value()["spec"]["backups"]["pgbackrest"];
+    let mut options = settings["global"].as_object().into_iter().flatten();
+    if !options.any(|(name, value)| name.ends_with("-cipher-type") && value != "none") {
+        return Vec::new();
+    }
+
+    let sources = list(settings, "/configuration").iter();
+    sources.filter_map(|source| source["secret"]["name"].as_str()).map(str::to_owned).collect()
+}
 
 /// Whether an update makes the operator restore a backup over the live database.
 pub(super) fn restores_in_place(old: &Object, new: &Object) -> bool {

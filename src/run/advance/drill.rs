@@ -11,17 +11,18 @@ use super::reverting::CLEANUP_STUCK;
 use super::transition::Transition;
 use super::{Step, closing, pending};
 use crate::api::common::values::Rfc3339Time;
-use crate::api::experiment::restore::{RestoreSpec, RestoreStatus};
+use crate::api::experiment::restore::RestoreSpec;
 use crate::api::experiment::status::{CheckOutcome, RunOutcome, RunPhase};
 use crate::base::calendar::format_duration;
 use crate::base::object::Object;
+use crate::recover::Scratch;
+use crate::recover::checks::{Answer, seconds};
+use crate::recover::diagnosis::{DIAGNOSIS_CHECK, failure_record};
+use crate::recover::network::{ISOLATION_CHECK, Isolation};
+use crate::recover::plan::Plan;
+use crate::recover::progress::{Instance, Progress};
+use crate::recover::reason::{self, Ending};
 use crate::run::observed::{Check, Observation, Observed};
-use crate::run::restore::checks::{Answer, seconds};
-use crate::run::restore::diagnosis::{DIAGNOSIS_CHECK, failure_record};
-use crate::run::restore::network::{ISOLATION_CHECK, Isolation};
-use crate::run::restore::progress::{Instance, Progress};
-use crate::run::restore::reason::{self, Ending};
-use crate::run::restore::{Manifests, Scratch};
 use crate::run::state::Run;
 
 const RETAINED_VOLUME: &str = "VolumeRetained";
@@ -38,9 +39,9 @@ const FORBIDDEN_TIMEOUT: Duration = Duration::from_secs(30);
 /// a request failed.
 #[derive(Debug, Default)]
 pub(crate) struct DrillObserved {
-    /// The status to start with and the objects to create, which the API server would admit.
+    /// The plan, whose objects the API server would admit.
     /// Present in `Preflight`, and whenever the instance needs an object.
-    pub(crate) prepared: Option<Result<(RestoreStatus, Manifests), Ending>>,
+    pub(crate) prepared: Option<Result<Plan, Ending>>,
     pub(crate) instance: Instance,
     /// Those of the instance's NetworkPolicies that widen another, and must be deleted.
     pub(crate) widening: Vec<Object>,
@@ -187,7 +188,7 @@ impl Drill<'_> {
             Observation::Seen(observed) => match &observed.prepared {
                 None => self.transition.wait(FAST_POLL_INTERVAL),
                 Some(Err(ending)) => self.end(ending),
-                Some(Ok((status, _))) => {
+                Some(Ok(Plan { status, .. })) => {
                     let from = status.point_in_time.map(|it| format!("to {}", it.0));
                     let from = from.unwrap_or_else(|| "the latest backup".to_owned());
                     let what = format!("{from} into {}", status.instance);
@@ -223,7 +224,7 @@ impl Drill<'_> {
             return self.end(&Ending::new(reason::SCRATCH_DELETED, message));
         }
         status.created = first.is_some();
-        let progress = observed.instance.progress(status.method, self.spec, now);
+        let progress = status.advance(&observed.instance, self.spec, true, now);
         let restore_start = status.started_at.0;
         self.record_isolation(observed);
         match progress {
@@ -233,12 +234,11 @@ impl Drill<'_> {
                 Some(Err(ending)) => self.end(ending),
                 prepared => {
                     self.wait("the scratch instance is being created", limit, late);
-                    if let Some(Ok((_, manifests))) = prepared
+                    if let Some(Ok(plan)) = prepared
                         && self.transition.next.phase == RunPhase::Injecting
                     {
-                        let next = manifests.objects.get(observed.instance.objects.len());
-                        let objects = manifests.policies.iter().chain(next).cloned();
-                        self.effect = Some(DrillEffect::Create(objects.collect()));
+                        let objects = plan.next_objects(observed.instance.objects.len());
+                        self.effect = Some(DrillEffect::Create(objects));
                     }
                     self.transition.wait(FAST_POLL_INTERVAL);
                 }

@@ -14,21 +14,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
+pub(crate) use crate::api::experiment::MANAGED_BY;
+pub use crate::api::experiment::RUN_LABEL;
 use crate::base::object::{Object, Unreadable};
 use crate::chaos::{self, Experiment, FaultTarget, Mode, ReferencedObjects, Target};
 use crate::guard::policy::EXPERIMENT_ANNOTATION;
 use crate::model::inventory::{Inventory, PodId, SelectionTime};
 
-/// Label with the run's name, set on every object that a run creates.
-pub const RUN_LABEL: &str = "firebreak.dev/run";
 /// Annotation with the run's namespace, set on objects created for it in other namespaces.
 pub(crate) const RUN_NAMESPACE_ANNOTATION: &str = "firebreak.dev/run-namespace";
 /// Label with the run's UID.
 pub(crate) const RUN_UID_LABEL: &str = crate::chaos::run_job::RUN_UID_LABEL;
 /// Annotation with the run's fence.
 pub const FENCE_ANNOTATION: &str = crate::guard::policy::runs::FENCE_ANNOTATION;
-/// Label set on every object that firebreak creates.
-pub(crate) const MANAGED_BY: (&str, &str) = ("app.kubernetes.io/managed-by", "firebreak");
 
 /// A pod that is selected to be hit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -17,6 +17,7 @@ use super::native;
 use super::pin::{self, PinError};
 use super::plan::{DEFAULT_RECOVERY_DEADLINE, Plan};
 use super::tick::Timetable;
+pub(crate) use crate::api::experiment::RUN_KIND;
 use crate::api::experiment::native::{NativeSpec, StressSpec};
 use crate::api::experiment::sanctioned::{ApprovalPolicy, BackupSpec, SanctionedExperimentSpec};
 use crate::api::policy::GROUP;
@@ -30,8 +31,6 @@ use approval::approved;
 
 /// Kind of a sanctioned experiment.
 pub const KIND: &str = "SanctionedExperiment";
-/// Kind of its runs.
-pub(crate) const RUN_KIND: &str = "ExperimentRun";
 
 /// Annotation that approves one version of an experiment. Its value is the approved
 /// `metadata.generation`.

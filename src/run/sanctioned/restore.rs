@@ -12,8 +12,8 @@ use crate::api::experiment::sanctioned::{
     BackupSpec, PreflightSpec, SafetySpec, SanctionedExperimentSpec,
 };
 use crate::base::object::{Field, Object, Unreadable};
-use crate::run::restore::checks::SCRATCH_HOST;
-use crate::run::restore::job;
+use crate::recover::checks::SCRATCH_HOST;
+use crate::recover::job;
 
 /// What `job` has to be for a database that no operator's drill restores.
 static JOB_EXPECTED: LazyLock<String> = LazyLock::new(|| {

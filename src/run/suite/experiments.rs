@@ -23,8 +23,6 @@ pub(crate) const CHAOS_MESH_PARTITION: &str = "chaos-mesh-partition";
 const FAILOVER_DOWNTIME: &str = "1m";
 /// Downtime that the loss of a replica may cause. It lets a synchronous standby be replaced.
 const REPLICA_DOWNTIME: &str = "10s";
-pub(crate) const POSTGRES_TABLES: &str = "SELECT count(*) FROM pg_stat_user_tables";
-pub(crate) const MYSQL_TABLES: &str = "SELECT count(*) FROM information_schema.tables WHERE table_schema NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')";
 /// Stand for the name and the namespace of any database.
 pub(crate) const SAMPLE_NAME: &str = "suite--database";
 pub(crate) const SAMPLE_NAMESPACE: &str = "suite--namespace";

@@ -204,6 +204,20 @@ impl Prober {
         ready(results)
     }
 
+    /// Runs one query that returns one value, and waits for it.
+    pub(crate) async fn ask(
+        &self,
+        namespace: &str,
+        endpoint: &SqlEndpoint,
+        query: &str,
+        limit: std::time::Duration,
+    ) -> Result<Option<String>, String> {
+        let (secrets, queries) = (self.secrets(namespace), [query.to_owned()]);
+        let answers = tokio::time::timeout(limit, queries::attempt(endpoint, &secrets, &queries));
+        let mut answers = answers.await.map_err(|_| "it timed out".to_owned())??;
+        answers.pop().unwrap_or(Ok(None))
+    }
+
     /// Returns the answers to the queries of a restore drill, and starts them on the first call.
     pub(crate) fn query_answers(
         &self,

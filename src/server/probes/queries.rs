@@ -11,7 +11,7 @@ use super::rule::PREPARE_TIMEOUT;
 use super::secrets::{Credentials, SecretReader};
 use super::session::{Session, SqlError};
 use crate::api::experiment::probe::SqlEngine;
-use crate::run::restore::checks::Answer;
+use crate::recover::checks::Answer;
 use crate::run::sql_endpoint::SqlEndpoint;
 
 const RETRY_INTERVAL: Duration = Duration::from_secs(2);
@@ -55,7 +55,11 @@ impl Drop for Queries {
     }
 }
 
-async fn attempt(endpoint: &SqlEndpoint, secrets: &SecretReader, queries: &[String]) -> Answers {
+pub(super) async fn attempt(
+    endpoint: &SqlEndpoint,
+    secrets: &SecretReader,
+    queries: &[String],
+) -> Answers {
     let credentials = timeout(PREPARE_TIMEOUT, secrets.read_credentials(&endpoint.login)).await;
     let credentials = credentials.map_err(|_| "reading the Secret timed out")??;
     let describe = |error: SqlError| credentials.redact(&error.message);

@@ -13,6 +13,7 @@ pub(crate) mod peers;
 pub(crate) mod maintenance;
 pub(crate) mod overrides;
 pub(crate) mod own_removal;
+pub(crate) mod secrets;
 pub(crate) mod slow_server;
 pub(crate) mod reservations;
 pub(crate) mod updates;

@@ -26,6 +26,15 @@ while sleep 0.5; do
 done
 """
 
+PARTITIONED_TABLE = """
+DROP TABLE IF EXISTS events;
+CREATE TABLE events (id serial, note text) PARTITION BY RANGE (id);
+CREATE TABLE events_a PARTITION OF events FOR VALUES FROM (0) TO (500);
+CREATE TABLE events_b PARTITION OF events FOR VALUES FROM (500) TO (5000);
+INSERT INTO events (note) SELECT md5(n::text) FROM generate_series(1, 1000) AS n
+"""
+EVENTS = "SELECT tableoid::regclass, *, (SELECT last_value FROM events_id_seq) FROM events ORDER BY id"
+
 
 class Original(Source):
     # Number of the client's lines up to the end of a failover. Only these may be errors.
@@ -35,11 +44,30 @@ class Original(Source):
     def restore(self) -> str:
         return f"firebreak restore {self.namespace.name}/source"
 
+    def add_own_service(self) -> str:
+        """Creates a Service that selects the primary by its role and by a label of the team's. Returns its name."""
+        labels = {"labels": {"app": "orders-db"}}
+        if self.operator.backup:
+            spec, role = {"inheritedMetadata": labels}, {"cnpg.io/instanceRole": "primary"}
+        else:
+            spec, role = {"metadata": labels}, {"postgres-operator.crunchydata.com/role": "master"}
+        self.namespace.patch(f"{self.operator.resource}/source", {"spec": spec})
+
+        service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db"}}
+        ports = {"selector": labels["labels"] | role, "ports": [{"port": 5432}]}
+        self.namespace.kubectl("create", "--filename=-", stdin=json.dumps(service | {"spec": ports}))
+
+        def has_label() -> bool:
+            return "app" in self.server("source")["metadata"].get("labels", {}) and self.sql("SELECT 1") == "1"
+
+        until("the primary to have the label", has_label, timeout=180, interval=2)
+        return "db"
+
     def start_client(self) -> None:
         operator = self.operator
         self.sql(f"GRANT CREATE ON SCHEMA public TO {operator.database}")
         login = {"name": "PGPASSWORD", "valueFrom": {"secretKeyRef": {"name": operator.secret, "key": "password"}}}
-        settings = {"PGHOST": operator.service, "PGUSER": operator.database}
+        settings = {"PGHOST": self.add_own_service(), "PGUSER": operator.database}
         environment = [login, *({"name": name, "value": value} for name, value in settings.items())]
         client = {"name": "client", "image": "postgres:e2e", "command": ["bash", "-c", CLIENT], "env": environment}
         pod = {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "client"}, "spec": {"containers": [client]}}
@@ -70,8 +98,15 @@ class Original(Source):
         until("the client to write", lambda: int(self.sql(f"SELECT count(*) FROM beats WHERE id > {last}")) > 10)
         self._lines_with_failover = len(namespace.kubectl("logs", "client").splitlines())
 
+    def rows(self, cluster: str, table: str = "beats") -> set[float]:
+        return set(map(float, self.psql(cluster, "-Atc", f"TABLE {table}", self.operator.database).split()))
+
+    def assert_has_every_write(self) -> None:
+        acknowledged = {row for row, _, _ in self.writes()}
+        assert acknowledged <= self.rows("source")
+
     def assert_rows_up_to(self, moment: int, cluster: str) -> None:
-        rows = set(map(float, self.psql(cluster, "-Atc", "TABLE beats", self.operator.database).split()))
+        rows = self.rows(cluster)
         writes = self.writes()
         assert {row for row, _, acknowledged in writes if acknowledged < moment} <= rows
         later = {row for row, sent, _ in writes if sent > moment}
@@ -114,9 +149,14 @@ def printed(output: str, containing: str) -> str:
     return str(command)
 
 
+def bring_back(shell: Shell, output: str, table: str, exit_code: int = 0) -> str:
+    return shell.run(f"{printed(output, '--table').replace('TABLE', table)} --yes", exit_code)
+
+
 def drop_and_restore_table(original: Original, shell: Shell) -> tuple[int, str]:
     """Follows the printed steps. Returns the time before the drop, and the output of the restore."""
     assert "can be restored to any time" in shell.run(original.restore)
+    original.sql(PARTITIONED_TABLE)
     original.archive()
     time.sleep(3)
     moment = int(time.time())
@@ -135,9 +175,18 @@ def drop_and_restore_table(original: Original, shell: Shell) -> tuple[int, str]:
     assert copy not in shell.attempt(f"firebreak risks --namespace {original.namespace.name}").stdout
     count = shell.run(f"echo 'SELECT count(*) FROM orders' | {printed(output, ' -it ')} -At 2>/dev/null")
     assert int(count) == ROWS
-    assert "no matching tables" in shell.run(printed(output, "pg_dump").replace("TABLE", "odrers"), exit_code=1)
-    shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
+    assert "has no table" in bring_back(shell, output, "odrers", exit_code=1)
+    bring_back(shell, output, "orders")
     assert original.sql("SELECT count(*) FROM orders") == str(ROWS)
+    events = original.sql(EVENTS)
+    original.sql("DROP TABLE events")
+    bring_back(shell, output, "events")
+    assert original.sql(EVENTS) == events
+
+    # The client goes on writing to this table, and its earlier rows are loaded beside it.
+    beside = re.findall(r"beats_restored\w*", bring_back(shell, output, "beats"))[0]
+    assert original.rows("source", beside) == original.rows(copy)
+    original.assert_has_every_write()
     shell.follow(output, "--discard")
     original.assert_no_copy()
     original.check_unharmed()
@@ -151,7 +200,13 @@ def test_dropped_table_comes_back_by_the_printed_steps(original: Original, shell
 def test_printed_new_database_is_guarded_and_backed_up(original: Original, shell: Shell) -> None:
     moment, output = drop_and_restore_table(original, shell)
     output = shell.run(f"{printed(output, '--new-database')} --yes")
+    # A Service with two primaries would send some of the next writes to the new database.
+    written = len(original.writes())
+    until("more writes", lambda: len(original.writes()) > written + 20)
+    original.assert_has_every_write()
     original.assert_rows_up_to(moment, "source-restored")
+    shell.follow(output, "--dry-run")
+    shell.run("kubectl apply --dry-run=server --filename source-restored.yaml")
     new = f"{original.namespace.name}/source-restored"
     denial = shell.run(f"kubectl delete --dry-run=server {original.operator.resource} -n {new.replace('/', ' ')}", 1)
     assert "DeletionUnconfirmed" in denial
@@ -191,11 +246,52 @@ def test_gap_in_the_archive_is_named_with_the_time_before_it(original: Original,
         failure = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes", exit_code=1)
         assert "its archive has a gap" in failure
         assert "its archive has a gap" in shell.run(f"{original.restore} --drill", exit_code=1)
+        original.start().ends("Failed (RestoreFailed)", "its archive has a gap")
         original.assert_no_copy()
         nearest = printed(failure, "firebreak restore")
         output = shell.run(f"{nearest} --yes")
     [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
     original.assert_rows_up_to(int(datetime.fromisoformat(nearest.split()[-1]).timestamp()), copy)
+    shell.follow(output, "--discard")
+    original.assert_no_copy()
+
+
+def test_new_database_after_latest_has_the_rows_of_the_copy(original: Original, shell: Shell) -> None:
+    original.archive()
+    output = shell.run(f"{original.restore} --to latest --yes")
+    [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
+    rows = original.rows(copy)
+    shell.follow(output, "--discard")
+
+    shell.follow(output, "pg_switch_wal")
+    command = printed(output, "--new-database")
+    shell.run(f"{command} --yes")
+    new = command.split("--new-database ")[1].split()[0]
+    assert original.rows(new) == rows
+    original.assert_has_every_write()
+
+    original.namespace.kubectl("annotate", original.operator.resource, new, f"firebreak.dev/confirm-deletion={new}")
+    original.namespace.kubectl("delete", original.operator.resource, new)
+
+
+def test_backup_in_an_earlier_archive_path_is_restored(original: Original, shell: Shell) -> None:
+    if original.operator.name != "cnpg-in-tree":
+        pytest.skip("only the Backups of CloudNativePG's own store say where they are")
+    moment = int(time.time())
+    time.sleep(2)
+    original.archive()
+
+    def move_to(path: str) -> None:
+        store = {"barmanObjectStore": {"destinationPath": f"s3://backups/{path}"}}
+        original.namespace.patch(f"{original.operator.resource}/source", {"spec": {"backup": store}})
+
+    move_to(f"moved-{original.namespace.name}")
+    try:
+        output = shell.run(f"{original.restore} --to {datetime.fromtimestamp(moment, UTC):%FT%TZ} --yes")
+    finally:
+        move_to(original.namespace.name)
+    [copy] = set(re.findall(r"restore-[0-9a-f]{12}", output))
+    original.assert_rows_up_to(moment, copy)
     shell.follow(output, "--discard")
     original.assert_no_copy()
 

@@ -16,7 +16,7 @@ from conformance.drills.library.databases import MySQL
 from conformance.drills.library.stack import SIZED
 from conformance.drills.replicated import CLUSTERS, Replicated
 from conformance.drills.source import OPERATORS, ROWS, Operator
-from conformance.drills.test_restore import Original, printed
+from conformance.drills.test_restore import Original, bring_back, printed
 from harness import images
 from harness.advice import Shell
 from harness.node import Node
@@ -133,7 +133,7 @@ def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_p
     output = restore_after_a_failover(original, shell)
     count = "SELECT count(*) FROM orders"
     assert int(shell.run(f"echo '{count}' | {printed(output, ' -it ')} -At 2>/dev/null")) == ROWS + 1
-    shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
+    bring_back(shell, output, "orders")
     assert original.sql(count) == str(ROWS + 1)
     shell.follow(output, "--discard")
     original.assert_no_copy()
@@ -164,7 +164,8 @@ def test_table_comes_back_from_a_chosen_dump(bare: Cluster, node: Node, shell: S
         volume["spec"] = spec | {"hostPath": {"path": f"/shared/{name}"}}
         bare.kubectl("create", "--filename=-", stdin=json.dumps(volume))
     mysql.create()
-    rows = mysql.query("SELECT count(*) FROM orders")
+    rows = mysql.query("SELECT * FROM orders")
+    assert rows
     *_, dump = re.findall(r"<Key>backups/(.*?)</Key>", bare.kubectl("get", f"--raw={mysql.bucket}"))
     mysql.query("DROP TABLE orders")
     mysql.dump("without-orders")
@@ -173,12 +174,13 @@ def test_table_comes_back_from_a_chosen_dump(bare: Cluster, node: Node, shell: S
     assert "a dump has only" in shell.run(f"{restore} --to '1m ago' --yes", exit_code=1)
     assert "was not restored" in shell.run(f"{restore} --backup absent.sql --yes", exit_code=1)
     output = shell.run(f"{restore} --backup {dump} --yes")
-    assert shell.attempt(printed(output, "TABLE").replace("TABLE", "odrers")).returncode != 0
-    shell.run(printed(output, "TABLE").replace("TABLE", "orders"))
-    assert mysql.query("SELECT count(*) FROM orders") == rows
+    assert "has no table" in bring_back(shell, output, "odrers", exit_code=1)
+    bring_back(shell, output, "orders")
+    assert mysql.query("SELECT * FROM orders") == rows
     mysql.query("DELETE FROM orders")
-    shell.run(printed(output, "--routines"))
-    assert mysql.query("SELECT count(*) FROM orders") == rows
+    bring_back(shell, output, "orders")
+    assert mysql.query("SELECT * FROM orders_restored") == rows
+    assert not mysql.query("SELECT * FROM orders")
     shell.follow(output, "--discard")
     assert "restore-" not in mysql.kubectl("get", "jobs,pods,networkpolicies")
     mysql.delete()

@@ -10,10 +10,10 @@ use crate::support::objects::{merged, resource};
 use crate::support::shop::assert_output;
 use crate::support::world::World;
 
-const TO: &str = "restore shop/db --to=2026-11-21T09:00:00Z";
+pub(super) const TO: &str = "restore shop/db --to=2026-11-21T09:00:00Z";
 
 /// Returns an object of the namespace `shop`, created on 1 November.
-fn in_shop(api_version: &str, kind: &str, name: &str, fields: Value) -> Value {
+pub(super) fn in_shop(api_version: &str, kind: &str, name: &str, fields: Value) -> Value {
     let fields =
         merged(fields, &json!({"metadata": {"creationTimestamp": "2026-11-01T00:00:00Z"}}));
     resource(api_version, kind, &format!("shop/{name}"), &fields)
@@ -29,7 +29,7 @@ fn backup(name: &str, stopped_at: &str, major_version: u32) -> Value {
     )
 }
 
-fn cnpg() -> Vec<Value> {
+pub(super) fn cnpg() -> Vec<Value> {
     let spec = json!({"instances": 3, "storage": {"size": "5Gi"}, "backup": {"barmanObjectStore": {"destinationPath": "s3://backups"}}});
     let status = json!({"conditions": [{"type": "ContinuousArchiving", "status": "True"}], "pgDataImageInfo": {"majorVersion": 17}});
     let labels = json!({"team": "shop", "kustomize.toolkit.fluxcd.io/name": "apps"});
@@ -49,7 +49,7 @@ fn cnpg() -> Vec<Value> {
     ]
 }
 
-async fn start(objects: impl IntoIterator<Item = Value>) -> LiveCluster {
+pub(super) async fn start(objects: impl IntoIterator<Item = Value>) -> LiveCluster {
     LiveCluster::start(FakeApi::new(&World::new(objects))).await
 }
 
@@ -58,7 +58,7 @@ fn is_restored(object: &Value) -> bool {
 }
 
 /// Gives each restored Cluster a ready pod for as long as it exists.
-fn start_restored(api: &FakeApi, _: &Write) {
+pub(super) fn start_restored(api: &FakeApi, _: &Write) {
     api.remove_all(|object| object["kind"] == "Pod" || !object["spec"]["selector"].is_null());
 
     for mut cluster in api.select(is_restored) {
@@ -382,4 +382,39 @@ async fn copy_that_fails_is_discarded_unless_an_earlier_run_made_it() {
     let later = start(cnpg().into_iter().chain([copy])).await;
     assert_output(&later.run_line(&format!("{TO} --yes")), 1, &["so it stays", "--discard"]);
     assert_eq!(later.writes(), []);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn backup_in_an_earlier_archive_is_restored_from_where_its_status_says() {
+    let mut objects = cnpg();
+    objects[0]["metadata"]["generation"] = 2.into();
+    for (position, path) in [(2, "s3://earlier"), (3, "s3://backups")] {
+        let place =
+            json!({"method": "barmanObjectStore", "destinationPath": path, "serverName": "db"});
+        json_patch::merge(&mut objects[position]["status"], &place);
+    }
+    let cluster = start(objects).await;
+
+    // The operator takes the path from the Backup that the recovery names.
+    for (options, source) in [
+        ("--to=2026-11-21T09:00:00Z", "backup:\n        name: first"),
+        ("--backup=first", "backup:\n        name: first"),
+        ("--to=2026-11-22T09:00:00Z", "source: origin"),
+        ("--to=latest", "source: origin"),
+    ] {
+        assert_output(
+            &cluster.run_line(&format!("restore shop/db {options} --dry-run")),
+            0,
+            &[source],
+        );
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn plan_takes_at_most_six_round_trips() {
+    for options in ["", " --new-database=next"] {
+        let cluster = start(cnpg()).await;
+        let rounds = cluster.count_round_trips(&format!("{TO} --dry-run{options}")).await;
+        assert!((1..=6).contains(&rounds), "{rounds}");
+    }
 }

@@ -313,3 +313,147 @@ async fn restore_from_a_backup_gets_the_left_out_values_also_in_its_copy_of_the_
     assert_output(&cluster.run_line("undelete shop/db --yes --manifest db.json"), 0, &["is back"]);
     assert_eq!(cluster.find("/clusters/db")["spec"], expected);
 }
+
+/// Returns a deleted database of Zalando's operator, whose last known primary is `db-1`.
+fn deleted_patroni() -> Vec<Value> {
+    let resource = named("acid.zalan.do/v1", "postgresql", "db", &json!({"numberOfInstances": 2}));
+    let mut objects = deleted("postgresql", &[&resource], &["db-0", "db-1"]);
+    let pod = json!({"containers": [{"image": "spilo"}]});
+    let fields = json!({"operatedBy": "postgresql db", "pod": pod.to_string()});
+    json_patch::merge(&mut objects[0]["spec"]["database"], &fields);
+    objects
+}
+
+/// Ends each pod of an inspection with what `pg_controldata` prints for a member that was a primary.
+fn report_timelines(cluster: &LiveCluster, timelines: [u32; 2]) {
+    cluster.after_write(move |api, _| {
+        api.edit_all(|object| {
+            let name = object["metadata"]["name"].as_str().unwrap().to_owned();
+            if object["kind"] != "Pod" {
+                return;
+            }
+            let timeline = timelines[usize::from(name.ends_with('1'))];
+            let message = format!(
+                "Database cluster state: shut down\nLatest checkpoint location: 0/3000060\nLatest checkpoint's TimeLineID: {timeline}"
+            );
+            object["status"] = json!({"containerStatuses": [{"name": "inspect", "state": {"terminated": {"message": message}}}]});
+        });
+    });
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn member_that_took_over_during_the_deletion_starts_first() {
+    let cluster = start(deleted_patroni()).await;
+    report_timelines(&cluster, [2, 1]);
+
+    let plan = cluster.run_line("undelete shop/db --dry-run");
+    assert_output(&plan, 0, &["may have taken over", "pg_controldata"]);
+    assert!(!plan.out.contains("every write"), "{}", plan.out);
+    assert_eq!(cluster.writes(), []);
+
+    let output = cluster.run_line("undelete shop/db --yes");
+    assert_output(
+        &output,
+        0,
+        &["db-0 was the primary of the last timeline. It took over from db-1."],
+    );
+    assert_eq!(cluster.find("claims/data-db-0")["spec"]["volumeName"], "db-0");
+    assert_eq!(cluster.find("claims/data-db-1"), Value::Null);
+    assert_eq!(cluster.find("/firebreak-inspect-"), Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn two_primaries_of_one_timeline_leave_the_choice_to_the_user() {
+    let cluster = start(deleted_patroni()).await;
+    report_timelines(&cluster, [1, 1]);
+
+    assert_output(
+        &cluster.run_line("undelete shop/db --yes"),
+        1,
+        &["rows may be missing", "--primary"],
+    );
+    assert_eq!(cluster.find("claims/data-db-"), Value::Null);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn empty_successor_is_denied_before_and_after_an_inspection() {
+    let mut objects = deleted_patroni();
+    for volume in &mut objects[1..3] {
+        volume["metadata"]["annotations"] = json!({"firebreak.dev/first-reclaim-policy": "Delete"});
+        let claim = &mut volume["spec"]["claimRef"]["name"];
+        *claim = format!("pg{}", claim.as_str().unwrap()).into();
+    }
+    for volume in objects[0]["spec"]["database"]["volumes"].as_array_mut().unwrap() {
+        volume["claim"] = format!("pg{}", volume["claim"].as_str().unwrap()).into();
+    }
+    let cluster = start(objects).await;
+    report_timelines(&cluster, [1, 2]);
+    let spec = json!({"numberOfInstances": 2, "teamId": "shop", "volume": {"size": "1Gi"}, "postgresql": {"version": "17"}});
+    let successor = named("acid.zalan.do/v1", "postgresql", "db", &spec);
+    let request = json!({
+        "uid": "1", "operation": "CREATE", "namespace": "shop", "userInfo": {"username": "ann"}, "object": successor,
+        "kind": {"group": "acid.zalan.do", "version": "v1", "kind": "postgresql"},
+    });
+    let review =
+        json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "request": request});
+    cluster.dir.add("review.json", &review.to_string());
+
+    let assert_denied = || {
+        // The volume controller releases a volume whose claim has gone.
+        let mut objects = cluster.select(|object| object["kind"] != "HistoryPage");
+        for volume in objects.iter_mut().filter(|object| object["kind"] == "PersistentVolume") {
+            volume["status"]["phase"] = "Released".into();
+        }
+        cluster.dir.add(
+            "world.json",
+            &json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string(),
+        );
+        assert_output(
+            &cluster.dir.run(&["check", "review.json", "--world=world.json"]),
+            1,
+            &["EmptySuccessor"],
+        );
+    };
+    assert_denied();
+    assert_output(&cluster.run_line("undelete shop/db --inspect --yes"), 0, &["--primary db-1"]);
+    assert_denied();
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn members_that_still_run_are_left_alone() {
+    let mut objects = deleted_patroni();
+    let volumes = json!([{"name": "data", "persistentVolumeClaim": {"claimName": "data-db-1"}}]);
+    let mut pod = named("v1", "Pod", "db-1", &json!({"volumes": volumes}));
+    pod["status"] = json!({"phase": "Running"});
+    pod["metadata"]["ownerReferences"] =
+        json!([{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "controller": true}]);
+    objects.push(pod);
+
+    // Without its StatefulSet, the pod only waits for the garbage collector.
+    assert_output(
+        &start(objects.clone()).await.run_line("undelete shop/db --dry-run"),
+        0,
+        &["Plan"],
+    );
+
+    objects.push(stateful_set());
+    let cluster = start(objects).await;
+    for options in ["", " --inspect", " --primary=db-1"] {
+        let output = cluster.run_line(&format!("undelete shop/db --yes{options}"));
+        assert_output(&output, 1, &["Its members still run", "db-1", "apply its manifest again"]);
+        assert!(!output.out.contains("kubectl delete"), "{}", output.out);
+    }
+    assert_eq!(cluster.writes(), []);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn plan_takes_at_most_six_round_trips() {
+    let resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &json!({"instances": 3}));
+    let pooler =
+        named("postgresql.cnpg.io/v1", "Pooler", "pool", &json!({"cluster": {"name": "db"}}));
+    let cluster =
+        start(deleted("postgresql", &[&resource, &pooler], &["db-1", "db-2", "db-3"])).await;
+
+    let rounds = cluster.count_round_trips("undelete shop/db --dry-run").await;
+    assert!((1..=6).contains(&rounds), "{rounds}");
+}

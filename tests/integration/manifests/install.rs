@@ -110,7 +110,9 @@ fn chart_has_the_same_crds_and_certificates() {
 
 #[test]
 fn chart_has_the_same_admission_policies_and_roles() {
-    for name in ["confinement", "keep-crds", "run-access", "run-bindings", "volumes"] {
+    for name in
+        ["confinement", "guard-secrets", "keep-crds", "run-access", "run-bindings", "volumes"]
+    {
         let original = source(&format!("manifests/{name}.yaml")).text;
         assert_up_to_date(&format!("manifests/chart/files/{name}.yaml"), &original);
     }

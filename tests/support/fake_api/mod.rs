@@ -5,6 +5,7 @@
 //! [`FakeApi::after_write`].
 
 mod discovery;
+mod exec;
 mod hooks;
 mod lists;
 mod log;

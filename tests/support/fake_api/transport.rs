@@ -3,17 +3,20 @@
 use std::convert::Infallible;
 use std::net::Ipv4Addr;
 use std::ops::Deref;
+use std::process::Stdio;
+use std::time::Duration;
 
 use axum::Router;
 use axum::body::Bytes;
 use http::request::Parts;
 use http_body_util::BodyExt as _;
+use hyper::upgrade::OnUpgrade;
 use kube::Client;
 use serde_json::{Value, json};
 use tokio::net::{TcpListener, TcpSocket};
 
-use super::{FakeApi, Request};
-use crate::support::command::{CommandOutput, TempDir};
+use super::{Action, FakeApi, Request};
+use crate::support::command::{CommandOutput, TempDir, firebreak_command};
 
 impl FakeApi {
     /// Returns a client that uses no socket, and so works with Tokio's paused clock.
@@ -33,14 +36,18 @@ impl FakeApi {
     /// Serves on a loopback port for as long as the test's runtime lives, and returns the URL.
     pub(crate) async fn listen(&self) -> String {
         let api = self.clone();
-        let handler = move |parts: Parts, body: Bytes| async move {
+        let handler = move |mut parts: Parts, body: Bytes| async move {
+            let upgrade = parts.extensions.remove::<OnUpgrade>();
             let request = Request::new(parts, &body);
 
             // An administrator tells firebreak's requests from others by this header.
             let agent = request.header("user-agent").join(" ");
             assert!(agent.starts_with("firebreak/") || agent.starts_with("kubectl/"), "{agent}");
 
-            api.handle(request).await
+            match upgrade {
+                Some(upgrade) if api.can_exec(&request) => api.exec(&request, upgrade),
+                Some(_) | None => api.handle(request).await,
+            }
         };
 
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await.unwrap();
@@ -98,6 +105,33 @@ impl LiveCluster {
     /// Runs a command line whose arguments have no spaces.
     pub(crate) fn run_line(&self, line: &str) -> CommandOutput {
         self.run(&line.split(' ').collect::<Vec<_>>())
+    }
+
+    /// Runs a command line that must succeed, and returns how often it has waited for the server.
+    ///
+    /// Every request is held until the command has been silent for a while, and then all are answered at once.
+    pub(crate) async fn count_round_trips(&self, line: &str) -> usize {
+        const SILENCE: Duration = Duration::from_secs(1);
+
+        let arguments: Vec<&str> = line.split(' ').chain(["--kubeconfig", "kubeconfig"]).collect();
+        let mut command = firebreak_command(&arguments);
+        command.current_dir(self.dir.path()).stdout(Stdio::null());
+        let mut hold = self.hook(|_, _| Action::Hold);
+        let mut child = command.spawn().unwrap();
+
+        let (mut rounds, mut is_waiting) = (0, false);
+        while child.try_wait().unwrap().is_none() {
+            tokio::time::sleep(SILENCE).await;
+            if !self.take_requests().is_empty() {
+                is_waiting = true;
+            } else if is_waiting {
+                hold.remove();
+                hold = self.hook(|_, _| Action::Hold);
+                (rounds, is_waiting) = (rounds + 1, false);
+            }
+        }
+        assert!(child.wait().unwrap().success(), "{line}");
+        rounds
     }
 }
 

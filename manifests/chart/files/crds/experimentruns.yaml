@@ -2711,6 +2711,9 @@ spec:
               restore:
                 description: Progress and measurements of a restore drill.
                 properties:
+                  archivedSegment:
+                    description: The last WAL segment that the primary had archived when the restore started.
+                    type: string
                   backupFinishedAt:
                     description: >-
                       Completion time of the latest backup that the operator can restore from, if it
@@ -2747,6 +2750,11 @@ spec:
                     description: Time that is restored to. Absent for the latest backup.
                     format: date-time
                     maxLength: 40
+                    type: string
+                  replayedSegment:
+                    description: >-
+                      The last WAL segment that the restore replayed. If it is an earlier one, the
+                      archive has a gap.
                     type: string
                   restoreSeconds:
                     description: Seconds from `startedAt` until the instance was up.

@@ -13,17 +13,16 @@ use super::BackupsArgs;
 use super::volumes_text::Listing;
 use crate::api::history::database_record::DatabaseRecord;
 use crate::base::advice::{Advice, AdvisedError, Destination, advice, command};
-use crate::base::object::Object;
+use crate::base::object::{Object, short_list};
 use crate::cli::report::VERSION;
 use crate::cli::terminal::Outcome;
-use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
-use crate::cluster::k8s::database_records::{INSPECTION_PREFIX, NAMESPACE_LABEL, page, volume_ref};
+use crate::cluster::k8s::database_records::{NAMESPACE_LABEL, page, volume_ref};
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
-use crate::model::assessment::{Layout, split_ordinal, whole_members};
-use crate::model::inventory::FIRST_POLICY;
-use crate::run::restore::portable::disk_of;
+use crate::model::assessment::{has_data_of, split_ordinal};
+use crate::model::inventory::{FIRST_POLICY, INSPECTION_PREFIX};
+use crate::recover::portable::disk_of;
 
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -82,12 +81,6 @@ fn are_alike(one: &str, other: &str) -> bool {
     without_ordinal(one).is_some() && without_ordinal(one) == without_ordinal(other)
 }
 
-fn replicates(record: &DatabaseRecord) -> bool {
-    let of_members = record.volumes.iter().filter(|volume| !volume.member.is_empty());
-    let members = whole_members(of_members.map(|volume| (volume.member.as_str(), true)));
-    Layout::of_record(record, record.resource().as_ref()).members_are_copies(&members)
-}
-
 /// Finds the database of each volume, and whether that has its data elsewhere.
 fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
     let has_volume =
@@ -126,7 +119,7 @@ fn classify(volumes: &mut [KeptVolume<'_>], records: &[DatabaseRecord]) {
             volume.role = Role::InUse;
         } else if volume.phase == "Released"
             && !is_needed
-            && successor.is_some_and(|(live, ..)| replicates(live))
+            && successor.is_some_and(|(live, ..)| has_data_of(live, volume.name, &own))
         {
             volume.role = Role::Spare;
         }
@@ -340,6 +333,19 @@ mod tests {
             assert!(!is_spare(&[record(engine, &["first", "second"])]), "{engine}");
         }
         assert!(!is_spare(&[]));
+    }
+
+    #[test]
+    fn volume_that_may_be_of_a_former_primary_is_never_spare() {
+        let mut cluster = DatabaseRecord {
+            api_version: "postgresql.cnpg.io/v1".to_owned(),
+            kind: "Cluster".to_owned(),
+            ..record("postgresql", &["first", "second"])
+        };
+        assert!(!is_spare(std::slice::from_ref(&cluster)));
+
+        cluster.standby_volumes.insert("old".to_owned());
+        assert!(is_spare(&[cluster]));
     }
 
     #[test]

@@ -12,7 +12,7 @@ use super::removals::Revisions;
 use super::verdicts::{CheckOutput, ClusterVerdicts};
 use super::{CheckRun, VerdictArgs};
 use crate::admit::admit;
-use crate::base::object::ObjectRef;
+use crate::base::object::{ObjectRef, short_list};
 use crate::cli::commands::risks::{NewRisks, RiskChange};
 use crate::cli::inputs::ClusterInputs;
 use crate::cli::inputs::location::{InputFailure, SourceLocation};
@@ -23,7 +23,6 @@ use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::pruning::Placed;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::footer;
-use crate::cli::terminal::columns::short_list;
 
 /// The base revision, and its verdicts under its own policies.
 pub(super) struct Gate<'g> {

@@ -5,13 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::NOT_EVALUATED;
 use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
 use crate::base::advice::{Command, Destination};
-use crate::base::object::ObjectRef;
+use crate::base::object::{ObjectRef, short_list};
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
 use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::backup_defaults::BackupPreview;
-use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::guard::judge::Decision;
 

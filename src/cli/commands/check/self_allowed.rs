@@ -6,9 +6,9 @@ use super::gate::Gate;
 use super::old_findings::Behavior;
 use super::verdicts::ClusterVerdicts;
 use crate::admit::{Context, admit};
+use crate::base::object::short_list;
 use crate::base::request::Request;
 use crate::cli::inputs::policies::is_policy_kind;
-use crate::cli::terminal::columns::short_list;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 

@@ -9,9 +9,8 @@ use super::exclusions::{Exclusions, is_manifest};
 use super::gate::Gate;
 use super::removals::finding;
 use super::verdicts::LocatedVerdict;
-use crate::base::object::Object;
+use crate::base::object::{Object, short_list};
 use crate::cli::inputs::project::Project;
-use crate::cli::terminal::columns::short_list;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// The keys whose effect is compared, instead of their value, and those that decide nothing or carry their own reasons.

@@ -8,12 +8,11 @@ use super::gate::Gate;
 use super::removals::finding;
 use super::verdicts::{ClusterVerdicts, LocatedVerdict};
 use crate::api::policy::edition::effective_spec;
-use crate::base::object::{Object, api_version};
+use crate::base::object::{Object, api_version, short_list};
 use crate::cli::commands::review::weakening::with_reason;
 use crate::cli::inputs::is_missing_from;
 use crate::cli::inputs::policy_candidates::RELAXED_BECAUSE;
 use crate::cli::inputs::repository::pruning::Placed;
-use crate::cli::terminal::columns::short_list;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::model::inventory::{Group, GroupId, Inventory, Labels, Namespace, TRUSTED_NAMESPACES};
 

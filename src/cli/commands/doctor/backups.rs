@@ -13,7 +13,7 @@ use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
 use crate::model::assessment::age_of;
-use crate::run::restore::Scratch;
+use crate::recover::Scratch;
 
 const OLD_COPY: std::time::Duration = std::time::Duration::from_hours(72);
 

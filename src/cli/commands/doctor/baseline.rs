@@ -8,8 +8,7 @@ use crate::api::history::intervention::Area;
 use crate::api::policy::edition::Edition;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::advice::{Advice, Command, advice, command};
-use crate::base::object::Object;
-use crate::cli::terminal::columns::short_list;
+use crate::base::object::{Object, short_list};
 use crate::guard::policy::{BASELINE, Policy, PolicySet};
 use crate::model::inventory::{Group, Inventory};
 

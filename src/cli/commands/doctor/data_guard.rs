@@ -4,7 +4,7 @@ use super::observation::{DryRun, Observation, Webhook};
 use super::report::{Check, Finding, Status};
 use super::webhook::{GET_CONFIGURATIONS, fix_guard, reinstall};
 use crate::base::advice::{advice, command};
-use crate::cli::terminal::columns::short_list;
+use crate::base::object::short_list;
 use crate::cluster::k8s::watch::policies;
 use crate::guard::deletion::{owner_plural, unguarded_owners};
 use crate::guard::policy::{Enforcement, PolicySet};

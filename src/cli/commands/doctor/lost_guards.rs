@@ -11,7 +11,7 @@ use crate::api::history::intervention::{Area, EndedGuard, Intervention};
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::format_duration;
-use crate::cli::terminal::columns::short_list;
+use crate::base::object::short_list;
 use crate::cluster::k8s::dynamic::{Consistency, DynamicClient};
 use crate::cluster::k8s::record_pages::{records_of, selector_after};
 use crate::cluster::k8s::stored_runs::firebreak_ref;

@@ -15,7 +15,7 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{UniqueNames, scalar, to_yaml};
 use crate::cluster::k8s::stored_runs::firebreak_ref;
 use crate::model::inventory::{Group, Inventory};
-use crate::run::restore::warnings::may_read_secret;
+use crate::run::drill::warnings::may_read_secret;
 use crate::run::sanctioned::MAX_NAME_LEN;
 
 /// Arguments of `init backup-defaults`.

@@ -6,21 +6,21 @@ use anyhow::anyhow;
 use clap::Args;
 use jiff::Timestamp;
 use serde::Deserialize as _;
+use serde_json::json;
 
 use super::database::{DatabaseArgs, parse, write_with_steps};
-use super::dump_download::Download;
-use super::dump_drill;
-use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
+use crate::api::experiment::restore::RestoreMethod;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::base::advice::{Advice, Destination, command};
 use crate::base::object::Object;
 use crate::cli::terminal::Outcome;
-use crate::cli::terminal::yaml_text::{UniqueNames, scalar};
+use crate::cli::terminal::yaml_text::{UniqueNames, document, scalar};
 use crate::cluster::k8s::dynamic::kind_ref;
 use crate::model::assessment::{Assessment, NoBackup};
 use crate::model::inventory::{Group, Inventory};
+use crate::recover::dumps::DumpDrill;
+use crate::run::drill::warnings::{login, missing_roles};
 use crate::run::logins::with_real_names;
-use crate::run::restore::warnings::{login, missing_roles};
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::run::target;
 
@@ -46,6 +46,10 @@ const JOB: &str = r#"      # The pod of this Job is the scratch instance. Mount 
             volumes: [{name: data, emptyDir: {}}]
 "#;
 
+const FETCH_STEP: &str = "replace the command of the container `fetch` with one that writes the latest dump to /dump/dump.sql";
+const DATABASE_STEP: &str =
+    "replace DATABASE with the one to check: the dump has its databases under their own names";
+
 /// Arguments of `init drill`.
 #[derive(Debug, Clone, Args)]
 pub(super) struct DrillArgs {
@@ -61,8 +65,7 @@ impl DrillArgs {
         let rbac = inventory.referenced_objects();
         let (name, existing) = self.unused_name(group, &inventory);
         let cron_jobs = self.database.list(&kind_ref("batch", "v1", "CronJob", namespace));
-        let download = download(group, &cron_jobs.unwrap_or_default(), &inventory);
-        let dump = dump_drill::draft(group, &name, download.as_ref(), &inventory);
+        let dump = DumpDrill::of(group, &cron_jobs.unwrap_or_default(), &name, &inventory);
         let text =
             drill(group, &name, dump.as_ref(), &self.database.scope.cluster.live.destination());
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
@@ -95,9 +98,11 @@ impl DrillArgs {
             }
             Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
         }
-        steps.extend(dump.filter(|_| download.is_none()).map(|_| dump_drill::STEP.to_owned()));
-        if download.is_some_and(|download| download.is_of_whole_server) {
-            steps.push(dump_drill::DATABASE_STEP.to_owned());
+        if dump.as_ref().is_some_and(|dump| !dump.has_download) {
+            steps.push(FETCH_STEP.to_owned());
+        }
+        if dump.as_ref().is_some_and(DumpDrill::needs_database) {
+            steps.push(DATABASE_STEP.to_owned());
         }
         steps.extend(existing);
 
@@ -137,12 +142,7 @@ impl DrillArgs {
 }
 
 /// Returns a SanctionedExperiment as YAML.
-fn drill(
-    group: &Group,
-    name: &str,
-    dump: Option<&(&str, String)>,
-    destination: &Destination,
-) -> String {
+fn drill(group: &Group, name: &str, dump: Option<&DumpDrill>, destination: &Destination) -> String {
     let method = RestoreMethod::of_operators().into_iter().find(|method| {
         let first = method.kinds().first();
         first.is_some_and(|(api_group, _, kind)| {
@@ -158,7 +158,10 @@ fn drill(
     };
     let body = match method.and_then(RestoreMethod::drill) {
         Some(drill) => checks(drill.tables_query),
-        None => dump.map_or_else(|| format!("{RPO}{JOB}"), |(query, job)| checks(query) + job),
+        None => match dump {
+            Some(dump) => checks(dump.tables_query) + &dump_fields(dump),
+            None => format!("{RPO}{JOB}"),
+        },
     };
     let unit = match group.unit.as_str() {
         "" => String::new(),
@@ -191,23 +194,19 @@ spec:
     )
 }
 
-/// Returns the drill that this command would draft, if that needs no editing. `cron_jobs` are those of the namespace.
-pub(crate) fn drafted_drill(
-    group: &Group,
-    cron_jobs: &[Object],
-    inventory: &Inventory,
-) -> Option<RestoreSpec> {
-    let download = download(group, cron_jobs, inventory).filter(|own| own.password.is_some());
-    let dump = download.and_then(|own| dump_drill::draft(group, "copy", Some(&own), inventory));
-    let experiment = parse(&drill(group, "copy", dump.as_ref(), Destination::CURRENT)).ok()?;
-    let spec = RestoreSpec::deserialize(&experiment.value()["spec"]["native"]["restore"]).ok()?;
-    let is_placeholder = spec.job.is_some() && dump.is_none();
-    (!is_placeholder).then_some(spec)
-}
+/// Returns the fields `sql` and `job` as YAML, indented for their place in the drill.
+fn dump_fields(dump: &DumpDrill) -> String {
+    let mut text = document(&json!({"sql": dump.sql}));
+    text.push_str(
+        "# The pod of this Job is the scratch instance. Mount only backups, and read-only.\n",
+    );
+    if !dump.has_download {
+        text.push_str(
+            "# The library's R04 fetches a dump from S3, and R05 reads one from a volume.\n",
+        );
+    }
+    text.push_str(&document(&json!({"job": dump.job})));
 
-fn download(group: &Group, cron_jobs: &[Object], inventory: &Inventory) -> Option<Download> {
-    let name = Assessment::lasting(inventory, group)?
-        .schedules()
-        .find_map(|schedule| schedule.cron_job.as_ref())?;
-    Download::of(cron_jobs.iter().find(|cron_job| cron_job.reference().name == *name)?)
+    let indent = |line: &str| format!("{}\n", format!("      {line}").trim_end());
+    text.lines().map(indent).collect()
 }

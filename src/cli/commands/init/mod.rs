@@ -4,8 +4,6 @@ mod backup_defaults;
 mod backup_lookup;
 mod database;
 mod drill;
-mod dump_download;
-pub(super) mod dump_drill;
 mod experiment;
 mod library;
 mod related;
@@ -29,8 +27,6 @@ use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::terminal::Outcome;
 use crate::guard::policy::{PolicySet, did_you_mean, nearest};
 use crate::model::inventory::{Group, Inventory};
-
-pub(crate) use drill::drafted_drill;
 
 /// Namespaces of Kubernetes, firebreak, the chaos tools and the infrastructure that databases depend
 /// on, as in the built-in policies. Those that start with `kube-` or `openshift-` count too.

@@ -13,7 +13,7 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::yaml_text::{list, scalar};
 use crate::guard::policy::{BASELINE, BUILT_IN_POLICIES};
 use crate::model::inventory::Inventory;
-use crate::run::restore::warnings::installed_account;
+use crate::run::drill::warnings::installed_account;
 
 const INTRODUCTION: &str = "\
 # These are the built-in policies. In a cluster, a policy replaces the built-in one of its name, and

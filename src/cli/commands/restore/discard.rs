@@ -12,7 +12,7 @@ use crate::base::calendar::format_duration;
 use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::database_records::volume_ref;
 use crate::cluster::k8s::dynamic::named_ref;
-use crate::run::restore::Scratch;
+use crate::recover::Scratch;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 const DELETION_TIMEOUT: Duration = Duration::from_mins(10);

@@ -1,42 +1,66 @@
 //! `restore --drill`: checks a copy as a drill does, discards it, and reports.
 
-use anyhow::bail;
+use anyhow::{anyhow, bail};
 
 use super::Restorer;
 use super::follow::{Failure, Restored};
 use super::original::Original;
-use super::plan::Plan;
+use super::server::Server;
 use crate::api::common::values::Rfc3339Time;
-use crate::api::experiment::restore::RestoreStatus;
 use crate::api::experiment::status::{CheckOutcome, RunOutcome};
-use crate::cli::commands::init::dump_drill::UNCHOSEN_DATABASE;
 use crate::cli::inputs::session::Stop;
-use crate::run::restore::Scratch;
-use crate::run::restore::reason::{ASSERTION_FAILED, Ending, QUERIES_INCOMPLETE, outcome};
+use crate::recover::dumps::{RESTORED_DATABASE, UNCHOSEN_DATABASE};
+use crate::recover::plan::Plan;
+use crate::recover::reason::{ASSERTION_FAILED, Ending, QUERIES_INCOMPLETE, outcome};
+use crate::recover::tables::choose_database;
+use crate::recover::target::Target;
 
 impl Restorer<'_, '_> {
+    /// Returns the database inside the copy that the queries are about.
+    async fn checked_database(
+        &self,
+        original: &Original<'_>,
+        copy: &Server,
+    ) -> anyhow::Result<String> {
+        let of_drill = original.drill.sql.as_ref().map(|login| login.database.as_str());
+        let of_drill = of_drill.filter(|name| !name.is_empty() && *name != UNCHOSEN_DATABASE);
+        let named = self.args.inner_database.as_deref();
+        match of_drill {
+            Some(name) if named.is_none() || name == RESTORED_DATABASE => {
+                return Ok(name.to_owned());
+            }
+            Some(_) | None => {}
+        }
+
+        let mut all = self.databases_of(copy).await?;
+        if original.drill.job.is_some() {
+            all.retain(|name| name != RESTORED_DATABASE);
+        }
+        let of_application = self.application_database(original).await?;
+        choose_database(named, of_application.as_deref(), &all)
+            .map_err(|cause| anyhow!("the copy: {cause}"))
+    }
+
     async fn check(
         &self,
         original: &Original<'_>,
         plan: &Plan,
         restored: &Restored,
     ) -> anyhow::Result<Ending> {
+        let mut spec = original.drill.clone();
         let mut answers = Vec::new();
-        let queries = plan.spec.queries();
+        let queries = spec.queries();
         if !queries.is_empty() {
             let Some(server) = &restored.server else { bail!("the copy has no server to query") };
-            let named = plan.spec.sql.as_ref().map(|login| login.database.clone());
-            let named = named.filter(|name| !name.is_empty() && name != UNCHOSEN_DATABASE);
-            let Some(database) = named.or(self.largest_database(server).await) else {
-                bail!("failed to find a database with tables in the pod {}", server.pod);
-            };
+            let database = self.checked_database(original, server).await?;
             self.session.say(&format!("checking the database {database}"))?;
             for query in &queries {
                 answers.push(self.query(server, &database, query).await?);
             }
         }
+
         let mut failed = None;
-        for (assertion, answer) in plan.spec.assertions.iter().zip(&answers) {
+        for (assertion, answer) in spec.assertions.iter().zip(&answers) {
             let check = assertion.check(answer);
             let line = format!("{}: {}", check.name, check.seen);
             self.session.say(&line)?;
@@ -47,31 +71,14 @@ impl Restorer<'_, '_> {
         if let Some(line) = failed {
             return Ok(Ending::new(ASSERTION_FAILED, line));
         }
-        let backed_up_at = plan.manifests.backup_finished_at.or(original.database.backed_up_at());
-        // With a named backup, the time of the latest one says nothing about the data.
-        let newest = if self.args.backup.is_some() {
-            restored.last_transaction
-        } else {
-            restored.last_transaction.max(backed_up_at)
-        };
-        let mut status = RestoreStatus {
-            method: plan.method,
-            instance: plan.name.clone(),
-            source: None,
-            started_at: Rfc3339Time(self.now),
-            point_in_time: plan.spec.point_in_time,
-            backup_finished_at: newest.map(Rfc3339Time),
-            created: true,
-            waiting_for: None,
-            restore_seconds: Some(restored.took.as_secs()),
-            data_time: None,
-            data_age_seconds: None,
-        };
-        let mut spec = plan.spec.clone();
+
+        let mut status = plan.status.clone();
+        status.restore_seconds = Some(restored.took.as_secs());
+        let last_transaction = restored.replay.last_transaction.map(Rfc3339Time);
+        status.backup_finished_at = status.backup_finished_at.max(last_transaction);
+
         // The draft's RPO is for the latest backup, and the user has asked for other data.
-        if matches!(self.args.drill, Some(None))
-            && (spec.point_in_time.is_some() || self.args.backup.is_some())
-        {
+        if matches!(self.args.drill, Some(None)) && plan.target != Target::Latest {
             spec.rpo = None;
         }
         Ok(spec.conclude(&mut status, &answers))
@@ -90,8 +97,7 @@ impl Restorer<'_, '_> {
             }
             Err(failure) => failure.ending,
         };
-        self.discard(Scratch { namespace: self.namespace, run: "", uid: &plan.id }, plan.method)
-            .await?;
+        self.discard(plan.copy(self.namespace), plan.method).await?;
         let outcome = outcome(ending.reason);
         let line = format!("{outcome:?} ({}): {}", ending.reason, ending.message);
         if outcome != RunOutcome::Passed {

@@ -1,16 +1,17 @@
 //! `firebreak restore`: creates a copy of a database as it was, beside the original.
 //!
-//! `original` reads the database, and `reach` refuses a time that its backups lack. `plan` builds the objects by the
-//! recipe of a drill, and `follow` creates them and waits. `next_steps` and `drill` say what came of it, and `discard`
-//! deletes a copy. Nothing here writes to the original.
+//! `recover` plans and decides, and this command reads the cluster for it and carries out its steps. `original` reads the
+//! database, `reach` and `plan_text` say what can and will be done, and `follow` creates the objects and waits. `tables`,
+//! `next_steps` and `drill` go on from there, and `discard` deletes a copy. Only `tables` writes to the original.
 
 mod target;
-mod queries;
+mod server;
 mod original;
 mod reach;
-mod plan;
+mod plan_text;
 mod discard;
 mod follow;
+mod tables;
 mod next_steps;
 mod drill;
 
@@ -29,11 +30,16 @@ use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::session::{Session, Stop, parse_database, with_namespace};
 use crate::cli::terminal::Outcome;
 use crate::model::inventory::{Inventory, is_scratch_name};
-use target::{Target, parse_backup, parse_target};
+use crate::recover::plan::{Purpose, Request, plan};
+use crate::recover::target::Target;
+use follow::{earlier_run, require_own_name};
+use original::Original;
+use target::{parse_backup, parse_target};
 
 /// Arguments of `restore`.
 #[derive(Debug, Clone, Args)]
 #[command(group(ArgGroup::new("target").args(["to", "backup"])))]
+#[expect(clippy::struct_excessive_bools, reason = "each is a flag")]
 pub(crate) struct RestoreArgs {
     /// The database, or with --discard its copy
     #[arg(value_name = "NAMESPACE/NAME", value_parser = parse_database)]
@@ -49,6 +55,15 @@ pub(crate) struct RestoreArgs {
     /// Restore this backup as it is: a Backup object, a label of pgBackRest, or the file of a dump
     #[arg(long, value_name = "NAME", value_parser = parse_backup)]
     backup: Option<Target>,
+    /// Bring this table back from the copy into the original, or beside a table of its name. Can be repeated
+    #[arg(long, value_name = "NAME", requires = "target", conflicts_with_all = ["drill", "new_database"])]
+    table: Vec<String>,
+    /// Load the tables under other names, with only their columns and rows, even if their own names are free
+    #[arg(long, requires = "table")]
+    beside: bool,
+    /// The database inside the server that has the tables, or that a drill checks. Defaults to the application's
+    #[arg(id = "inner_database", long = "database", value_name = "NAME")]
+    inner_database: Option<String>,
     /// Create a real database of this name, with all members and backups of its own, in place of a copy
     #[arg(long, value_name = "NAME", value_parser = parse_new_name, requires = "target", conflicts_with = "drill")]
     new_database: Option<String>,
@@ -57,7 +72,7 @@ pub(crate) struct RestoreArgs {
     #[expect(clippy::option_option, reason = "the flag has an optional value")]
     drill: Option<Option<PathBuf>>,
     /// Delete a copy that this command has made
-    #[arg(long, conflicts_with_all = ["target", "new_database", "drill", "dry_run"])]
+    #[arg(long, conflicts_with_all = ["target", "new_database", "drill", "dry_run", "inner_database"])]
     discard: bool,
     /// Only print the plan and the manifests
     #[arg(long)]
@@ -118,44 +133,49 @@ impl Restorer<'_, '_> {
         let original = Box::pin(self.original(inventory)).await?;
         let target = match args.to.as_ref().or(args.backup.as_ref()) {
             Some(target) => target.clone(),
-            None if args.drill.is_some() => original.target_of_drill(self.now),
+            None if args.drill.is_some() => original.drill.target(self.now),
             None => return self.session.say(&self.describe_reach(&original)),
         };
-        let plan = Box::pin(self.plan(&original, target)).await?;
+
+        let request = self.request(&original, target);
+        if let Some(name) = &args.new_database {
+            require_own_name(&original, name, &request.origin())?;
+        }
+        let mut plan = plan(&request, inventory, &original.surroundings)
+            .map_err(|refusal| self.explain_refusal(&original, &request.target, &refusal))?;
         let mut description = self.describe_plan(&original, &plan);
-        let earlier_run = self.earlier_run(&plan).await?;
-        if let Some(earlier_run) = &earlier_run {
-            description = format!("{description}\n{earlier_run}");
-        } else if plan.target == Target::Latest
-            && args.drill.is_none()
-            && let Some(unarchived) = self.unarchived_writes(&original).await
-        {
-            description = format!("{description}\n{unarchived}");
+        let earlier_run = earlier_run(&original, &plan, &request.origin())?;
+        match &earlier_run {
+            Some(note) => description.push(note.clone()),
+            None => description.extend(Box::pin(self.check_archive(&original, &mut plan)).await?),
+        }
+
+        let description = description.join("\n");
+        let has_copy = earlier_run.is_some();
+        if args.dry_run && has_copy && !args.table.is_empty() {
+            return Box::pin(self.preview_tables(&original, &mut plan)).await;
         }
         if args.dry_run {
-            return self.session.say(&plan.manifests_after(&description)?);
+            return self.session.say(&plan_text::manifests_after(&description, &plan)?);
         }
         self.session.say(&description)?;
-        // A drill leaves nothing behind, and runs where no one can answer.
-        if !args.yes && args.drill.is_none() {
+        // A drill leaves nothing behind, and runs where no one can answer. Tables have a question of their own.
+        let is_asked_later = has_copy && !args.table.is_empty();
+        if !args.yes && args.drill.is_none() && !is_asked_later {
             self.session.ask()?;
         }
-        // An earlier run has read the archive when that was shorter, and a named backup is restored without it.
-        let archived = if earlier_run.is_some() || args.backup.is_some() {
-            None
-        } else {
-            self.last_archived_segment(&original).await
-        };
-        let outcome = Box::pin(self.follow(&plan, archived.as_deref())).await?;
+
+        let outcome = Box::pin(self.follow(&original, &mut plan)).await?;
         if args.drill.is_some() {
             return Box::pin(self.finish_drill(&original, &plan, outcome)).await;
         }
         match outcome {
-            Ok(restored) => {
+            Ok(restored) if args.table.is_empty() => {
                 self.session.say(&Box::pin(self.next_steps(&original, &plan, &restored)).await?)
             }
+            Ok(restored) => Box::pin(self.bring_tables_back(&original, &plan, &restored)).await,
             // The user may have worked in it, and its pod may be down only for now.
-            Err(failure) if earlier_run.is_some() && args.new_database.is_none() => {
+            Err(failure) if has_copy && args.new_database.is_none() => {
                 bail!(Stop(vec![
                     format!("The copy {} does not run: {}.", plan.name, failure.ending.message),
                     "It is from an earlier run, so it stays. To start again, first discard it:"
@@ -165,6 +185,40 @@ impl Restorer<'_, '_> {
             }
             Err(failure) => bail!(Stop(Box::pin(self.give_up(&original, &plan, &failure)).await?)),
         }
+    }
+
+    fn request<'q>(&'q self, original: &'q Original<'_>, target: Target) -> Request<'q> {
+        let purpose = match (&self.args.new_database, &self.args.drill) {
+            (Some(name), _) => Purpose::NewDatabase(name),
+            (None, Some(_)) => Purpose::Drill,
+            (None, None) => Purpose::Copy,
+        };
+        Request {
+            group: original.database.group,
+            purpose,
+            target,
+            method: original.method,
+            spec: &original.drill,
+            started_at: self.now,
+            time_to_check: Duration::ZERO,
+        }
+    }
+
+    /// Returns the options of this run, with a target that does not move.
+    fn options_for(&self, target: &Target) -> Command {
+        let args = self.args;
+        let drill = match &args.drill {
+            Some(Some(path)) => command!("--drill={}", path.display()),
+            Some(None) => command!("--drill"),
+            None => Command::default(),
+        };
+        target
+            .options()
+            .flag("--new-database", &args.new_database)
+            .append(drill)
+            .args(args.inner_database.iter().map(|name| format!("--database={name}")))
+            .args(args.table.iter().map(|name| format!("--table={name}")))
+            .switch("--beside", args.beside)
     }
 
     /// Returns this command with other options.

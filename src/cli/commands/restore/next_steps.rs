@@ -8,30 +8,17 @@ use jiff::Timestamp;
 use super::Restorer;
 use super::follow::{Failure, Restored};
 use super::original::Original;
-use super::plan::Plan;
-use super::queries::Server;
-use super::target::{Target, show_time};
+use super::server::{Engine, Server};
+use super::target::{describe, show_time};
 use crate::base::advice::{Advice, Command, Shell, advice, command};
 use crate::base::calendar::format_measured;
+use crate::base::object::{Object, short_list};
 use crate::cli::inputs::session::numbered;
-use crate::run::restore::Scratch;
-use crate::run::restore::reason::{DENIED, POINT_IN_TIME_NOT_REACHED, RESTORE_TIMED_OUT};
-
-impl Restored {
-    fn describe_end(&self, plan: &Plan) -> String {
-        let last = match self.last_transaction {
-            // Only PostgreSQL logs it, and only when it replays its log.
-            None if !plan.is_postgres || plan.spec.job.is_some() => String::new(),
-            Some(time) => format!("\nThe last transaction in it is from {}.", show_time(time)),
-            None => "\nThe time of its last transaction is unknown, because no log of the restore shows one."
-                .to_owned(),
-        };
-        match &self.gap {
-            Some(gap) => format!("{last}\nIt LACKS the later writes, because {gap}."),
-            None => last,
-        }
-    }
-}
+use crate::recover::dumps::RESTORED_DATABASE;
+use crate::recover::plan::Plan;
+use crate::recover::reason::{DENIED, POINT_IN_TIME_NOT_REACHED, RESTORE_TIMED_OUT};
+use crate::recover::tables::choose_database;
+use crate::recover::target::Target;
 
 /// Returns a name for the database that replaces the original, which no other one in its namespace has.
 fn unused_name(original: &Original<'_>) -> String {
@@ -58,137 +45,219 @@ fn dump_and_load(dump: Command, load: Command, file: &str) -> Command {
         .shell(Shell::End)
 }
 
+/// The database inside the copy that the steps are about.
+struct Chosen {
+    in_copy: String,
+    /// Its name in the original, unless that would be a guess.
+    in_original: Option<String>,
+    /// The other databases of the copy.
+    others: Vec<String>,
+}
+
 impl Restorer<'_, '_> {
+    /// Says what a restore has given.
+    pub(super) fn describe_copy(
+        &self,
+        original: &Original<'_>,
+        plan: &Plan,
+        restored: &Restored,
+    ) -> String {
+        let mut lines = vec![format!(
+            "\n{}/{} is ready after {}. It has {} {}.",
+            self.namespace,
+            plan.name,
+            format_measured(Duration::from_secs(restored.took.as_secs())),
+            original.name(),
+            describe(&plan.target),
+        )];
+
+        // Only PostgreSQL logs it, and only when it replays its log.
+        match restored.replay.last_transaction {
+            Some(time) => lines.push(format!("The last transaction in it is from {}.", show_time(time))),
+            None if plan.method.replays_wal() => lines.push(
+                "The time of its last transaction is unknown, because no log of the restore shows one.".to_owned(),
+            ),
+            None => {}
+        }
+        if let Some(gap) = plan.status.gap().filter(|_| plan.target == Target::Latest) {
+            lines.push(format!("It LACKS the later writes, because {gap}."));
+        }
+        lines.join("\n")
+    }
+
     pub(super) async fn next_steps(
         &self,
         original: &Original<'_>,
         plan: &Plan,
         restored: &Restored,
     ) -> anyhow::Result<String> {
-        let (namespace, name) = (self.namespace, &plan.name);
         let mut steps = Vec::new();
         if let Some(server) = &restored.server {
-            let database = self.largest_database(server).await.unwrap_or("DATABASE".to_owned());
-            let client = if server.is_postgres { "psql" } else { "mysql" };
-            let look = self.exec_command(server, Some("-it"), client).arg(&database);
+            let chosen = self.chosen_database(original, server).await;
+            let client = if server.is_postgres() { "psql" } else { "mysql" };
+            let look = self.exec_command(
+                server,
+                Some("-it"),
+                server.program_in(&chosen.in_copy, client, &[]),
+            );
             steps.push(self.session.text(&Advice::run("To look at it:", look)));
+
             if self.args.new_database.is_none() {
-                steps.extend(self.copying_steps(original, plan, server, &database).await);
+                steps.push(self.table_step(original, plan, &chosen));
+                steps.extend(self.replacing_step(original, plan, server, &chosen));
             }
         }
+
         if self.args.new_database.is_some() {
             steps.extend(self.finish_new_database(original, plan).await?);
         } else {
-            if plan.has_replacement() {
-                let options = plan.target.options().flag("--new-database", [unused_name(original)]);
-                steps.push(format!(
-                    "To make this data the database, with all members and backups of its own, restore it under a real name:\n{}",
-                    self.command(original.name(), &options)
-                ));
-            }
-            steps.push(format!(
-                "It stays, without backups, until you discard it:\n{}",
-                self.command(name, &command!("--discard"))
-            ));
+            steps.extend(self.new_database_step(original, plan, restored));
+            let discard = self.command(&plan.name, &command!("--discard"));
+            steps.push(format!("It stays, without backups, until you discard it:\n{discard}"));
         }
-        Ok(format!(
-            "\n{namespace}/{name} is ready after {}. It has {} {}.{}\n{}",
-            format_measured(Duration::from_secs(restored.took.as_secs())),
-            original.name(),
-            plan.target.describe(),
-            restored.describe_end(plan),
-            numbered(&steps)
+        Ok(format!("{}\n{}", self.describe_copy(original, plan, restored), numbered(&steps)))
+    }
+
+    /// The steps are printed even if the servers cannot be asked, and then leave the name to the user.
+    async fn chosen_database(&self, original: &Original<'_>, copy: &Server) -> Chosen {
+        let named = self.args.inner_database.as_deref();
+        let of_application = self.application_database(original).await.unwrap_or_default();
+        let choose = |all: &[String]| choose_database(named, of_application.as_deref(), all).ok();
+
+        if original.drill.sql.as_ref().is_some_and(|sql| sql.database == RESTORED_DATABASE) {
+            let mut in_original = Vec::new();
+            if let Some(primary) = original.primary() {
+                in_original = self.databases_of(&primary).await.unwrap_or_default();
+            }
+            // With several, nothing shows which one was dumped.
+            in_original.retain(|name| name != "postgres" || named == Some("postgres"));
+            let is_clear = named.is_some() || in_original.len() == 1;
+            let in_original = if is_clear { choose(&in_original) } else { None };
+            return Chosen {
+                in_copy: RESTORED_DATABASE.to_owned(),
+                in_original,
+                others: Vec::new(),
+            };
+        }
+
+        let mut others = self.databases_of(copy).await.unwrap_or_default();
+        if original.drill.job.is_some() {
+            others.retain(|name| name != RESTORED_DATABASE);
+        }
+        let chosen = choose(&others);
+        others.retain(|name| name != "postgres" && Some(name) != chosen.as_ref());
+        let in_copy = chosen.clone().unwrap_or(copy.system_database().to_owned());
+        Chosen { in_copy, in_original: chosen, others }
+    }
+
+    fn table_step(&self, original: &Original<'_>, plan: &Plan, chosen: &Chosen) -> String {
+        let mut text = "To bring a table back, put its name in place of TABLE".to_owned();
+        if chosen.in_original.is_none() {
+            text.push_str(", and that of its database in place of DATABASE");
+        }
+        text.push_str(". If the original has a table of that name, the rows are loaded beside it.");
+        if !chosen.others.is_empty() {
+            let word = if chosen.in_original.is_some() { "other databases" } else { "databases" };
+            text = format!("{text} The copy's {word} are {}.", short_list(&chosen.others));
+        }
+
+        let database = chosen.in_original.as_deref().unwrap_or("DATABASE");
+        let options =
+            plan.target.options().append(command!("--database={} --table=TABLE", database));
+        format!("{text}\n{}", self.command(original.name(), &options))
+    }
+
+    /// Returns the step that replaces all tables of the original. Only PostgreSQL can do that in one transaction, and so
+    /// either finishes or changes nothing.
+    fn replacing_step(
+        &self,
+        original: &Original<'_>,
+        plan: &Plan,
+        copy: &Server,
+        chosen: &Chosen,
+    ) -> Option<String> {
+        let primary = original.primary().filter(|primary| primary.engine == Engine::Postgres)?;
+        let database = chosen.in_original.as_deref()?;
+
+        let dump = copy.program_in(&chosen.in_copy, "pg_dump", &["--clean", "--if-exists"]);
+        let load = primary.program_in(
+            database,
+            "psql",
+            &["--single-transaction", "--set=ON_ERROR_STOP=1", "--file=-"],
+        );
+        let command = dump_and_load(
+            self.exec_command(copy, None, dump),
+            self.exec_command(&primary, Some("-i"), load),
+            &format!("{}.sql", plan.name),
+        );
+        Some(format!(
+            "To make this data the database {database}, stop its clients and replace its tables. That LOSES every later write to them, and changes nothing if it cannot finish.\n{}",
+            self.session.line(&command)
         ))
     }
 
-    /// Creates the schedules of a new database, and returns what is left to do.
+    fn new_database_step(
+        &self,
+        original: &Original<'_>,
+        plan: &Plan,
+        restored: &Restored,
+    ) -> Option<String> {
+        plan.method.drill()?.replacement.as_ref()?;
+        let exact = plan.exact_target(&restored.replay);
+        let purpose = if exact.is_some() {
+            "To make this data the database, with all members and backups of its own, restore it under a real name:"
+        } else {
+            "To make this data the database, restore it under a real name. Put the time of its last transaction in place of TIME, because `latest` moves on:"
+        };
+        let mut lines = vec![purpose.to_owned()];
+
+        // PostgreSQL stops at a time only when it meets a later commit.
+        if plan.target == Target::Latest
+            && matches!(exact, Some(Target::Time(_)))
+            && let Some(primary) = original.primary()
+        {
+            lines.push(self.archiving_command(&primary));
+        }
+
+        let target = exact.map_or(command!("--to TIME"), |target| target.options());
+        let options = target.flag("--new-database", [unused_name(original)]);
+        lines.push(self.command(original.name(), &options));
+        Some(lines.join("\n"))
+    }
+
+    /// Returns what is left to do for a new database.
     async fn finish_new_database(
         &self,
         original: &Original<'_>,
         plan: &Plan,
     ) -> anyhow::Result<Vec<String>> {
         let (namespace, name) = (self.namespace, &plan.name);
-        let mut steps = Vec::new();
-        for schedule in &plan.schedules {
-            self.create(schedule)
-                .await
-                .map_err(|error| anyhow!("failed to create {}: {error}", schedule.reference()))?;
+        // The original may have got more of them since an earlier run.
+        for companion in &plan.companions {
+            let created = self.create(companion).await;
+            created
+                .map_err(|error| anyhow!("failed to create {}: {error}", companion.reference()))?;
         }
-        steps.push(format!(
-                "Point the clients, and any pooler, at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
-            ));
-        steps.push(
-            advice![
-                "Check that ",
-                command!("firebreak backups {}/{}", namespace, name),
-                " shows a backup and a schedule."
-            ]
-            .text(&self.session.destination),
+
+        let clients = format!(
+            "Point the clients at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
         );
-        let get = command!("kubectl get")
-            .object(plan.manifests.objects[0].reference())
-            .args(["--output", "yaml"]);
-        steps.push(format!("Put its manifest where you keep that of {}, which you can delete once you are sure:\n{}", original.name(), self.session.line(&get)));
-        Ok(steps)
-    }
-
-    /// Returns the ways to copy data into the original.
-    async fn copying_steps(
-        &self,
-        original: &Original<'_>,
-        plan: &Plan,
-        copy: &Server,
-        database: &str,
-    ) -> Vec<String> {
-        let Some(primary) = original.primary() else { return Vec::new() };
-        // A dump of one database does not have its name, and a guess could replace the tables of another one.
-        let target = if original.drill.job.is_some() && database == "restored" {
-            self.only_database(&primary).await
-        } else {
-            Some(database.to_owned())
-        };
-        let placeholder = if target.is_none() {
-            " Put the name of the database that was dumped in place of DATABASE."
-        } else {
-            ""
-        };
-        let target = target.as_deref().unwrap_or("DATABASE");
-        // Neither dump of one table replaces a table that exists.
-        let (one_table, all_tables, load) = if copy.is_postgres {
-            let dump = self.exec_command(copy, None, "pg_dump");
-            let psql = self.exec_command(&primary, Some("-i"), "psql");
-            (
-                dump.clone().append(command!("--table TABLE {}", database)),
-                dump.append(command!("--clean --if-exists {}", database)),
-                psql.append(command!(
-                    "--single-transaction --set ON_ERROR_STOP=1 --file - {}",
-                    target
-                )),
-            )
-        } else {
-            let dump = self.exec_command(copy, None, "mysqldump");
-            (
-                dump.clone().append(command!(
-                    "--skip-add-drop-table --set-gtid-purged=OFF {} TABLE",
-                    database
-                )),
-                dump.append(command!("--routines --set-gtid-purged=OFF {}", database)),
-                self.exec_command(&primary, Some("-i"), "mysql").arg(target),
-            )
-        };
-
-        let file = format!("{}.sql", plan.name);
-        let [one_table, all_tables] = [one_table, all_tables]
-            .map(|dump| dump_and_load(dump, load.clone(), &file).line(&self.session.destination));
-        let mut steps = vec![format!(
-            "To copy one table back, put its name in place of TABLE. The original must not have a table of that name, and your current directory needs room for the dump. Views on it, and the foreign keys of other tables to it, are not copied, so create those again.{placeholder}\n  {one_table}"
-        )];
-        if !plan.has_replacement() {
-            steps.push(format!(
-                "To make this data the database, stop its clients and replace its tables. That LOSES every later write to them; its backups and its guard stay.{placeholder}\n  {all_tables}"
-            ));
-        }
-        steps
+        let backups = advice![
+            "Check that ",
+            command!("firebreak backups {}/{}", namespace, name),
+            " shows a backup and a schedule."
+        ];
+        let save = self
+            .options_for(&plan.target)
+            .arg("--dry-run")
+            .shell(Shell::ToFile)
+            .arg(format!("{name}.yaml"));
+        let manifests = format!(
+            "Save its manifests now, and put them where you keep those of {}, which you can delete once you are sure:\n{}",
+            original.name(),
+            self.command(original.name(), &save)
+        );
+        Ok(vec![clients, backups.text(&self.session.destination), manifests])
     }
 
     /// Discards a copy that has failed, and returns the lines that say why.
@@ -198,31 +267,35 @@ impl Restorer<'_, '_> {
         plan: &Plan,
         failure: &Failure,
     ) -> anyhow::Result<Vec<String>> {
-        let Failure { ending, last_transaction, has_met_gap } = failure;
+        let Failure { ending, last_transaction: last } = failure;
+        let again = self.options_for(&plan.target);
         let mut lines =
             vec![format!("{} was not restored: {}.", original.database.group, ending.message)];
         if ending.reason == RESTORE_TIMED_OUT {
             lines.push(format!(
                 "It goes on. To follow it again:\n{}",
-                self.command(original.name(), &plan.options)
+                self.command(original.name(), &again)
             ));
             return Ok(lines);
         }
         if self.args.new_database.is_none() {
-            self.discard(
-                Scratch { namespace: self.namespace, run: "", uid: &plan.id },
-                plan.method,
-            )
-            .await?;
+            self.discard(plan.copy(self.namespace), plan.method).await?;
         } else if ending.reason != DENIED {
             // firebreak deletes no real database, not even one that it has just created.
-            let delete = command!("kubectl delete").object(plan.manifests.objects[0].reference());
-            lines.push(self.session.text(&Advice::run("Before you try again, delete it:", delete)));
+            let created =
+                plan.companions.iter().chain(&plan.manifests.objects).map(Object::reference);
+            let deletions = created.map(|object| command!("kubectl delete").object(object));
+            let step = Advice::from("Before you try again, delete it:").with_commands(deletions);
+            lines.push(self.session.text(&step));
         }
-        let last = last_transaction.and_then(|last| Timestamp::from_second(last.as_second()).ok());
+
         // `latest` would start from a backup after the gap, if there is one.
-        if let Some(nearest) = last.filter(|_| *has_met_gap).map(Target::Time) {
-            lines.push(format!("The nearest is to restore it {}:", nearest.describe()));
+        if ending.is_gap()
+            && let Some(last) = last
+        {
+            // The replay has to meet a later commit before the gap, and the last one is that.
+            let nearest = Target::Time(Timestamp::from_second(last.as_second())?);
+            lines.push(format!("The nearest is to restore it {}:", describe(&nearest)));
             lines.push(self.command(original.name(), &self.options_for(&nearest)));
         }
         if ending.reason != POINT_IN_TIME_NOT_REACHED {
@@ -233,15 +306,12 @@ impl Restorer<'_, '_> {
                 "This archives a later transaction, and changes no data. Then restore again:"
                     .to_owned(),
             );
-            lines.extend([
-                self.archiving_command(&primary),
-                self.command(original.name(), &plan.options),
-            ]);
+            lines.extend([self.archiving_command(&primary), self.command(original.name(), &again)]);
         }
         if let Some(last) = last {
             lines.push(format!(
                 "The log could be replayed up to {}. For all of that:",
-                show_time(last)
+                show_time(*last)
             ));
             lines.push(self.command(original.name(), &self.options_for(&Target::Latest)));
         }

@@ -3,26 +3,24 @@
 use std::path::Path;
 
 use anyhow::{Context as _, anyhow, bail};
-use jiff::Timestamp;
 use serde::Deserialize as _;
 
 use super::Restorer;
-use super::queries::Server;
-use super::target::{Target, show_time};
+use super::server::{Engine, Server};
+use super::target::show_time;
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::base::advice::{AdvisedError, Destination, advice, command};
 use crate::base::object::Object;
 use crate::base::yaml;
-use crate::cli::commands::init::drafted_drill;
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::session::Stop;
-use crate::cluster::k8s::dynamic::named_ref;
 use crate::guard::policy::{did_you_mean, nearest};
 use crate::model::assessment::Assessment;
-use crate::model::inventory::{Group, Inventory};
+use crate::model::inventory::{EngineFacts, Group, Inventory};
 use crate::operators::DatabaseOperator;
-use crate::run::restore::Scratch;
+use crate::recover::dumps::default_drill;
+use crate::recover::plan::Surroundings;
 use crate::run::sanctioned::CompiledExperiment;
 
 pub(super) struct Original<'o> {
@@ -31,10 +29,7 @@ pub(super) struct Original<'o> {
     pub(super) method: RestoreMethod,
     /// The settings and checks of its drill.
     pub(super) drill: RestoreSpec,
-    /// Its custom resource, unless a Job restores it.
-    pub(super) resource: Option<Object>,
-    /// The copies of any database in its namespace.
-    pub(super) copies: Vec<Object>,
+    pub(super) surroundings: Surroundings,
 }
 
 impl Original<'_> {
@@ -42,22 +37,33 @@ impl Original<'_> {
         &self.database.group.name
     }
 
-    /// Returns the member that takes its writes, if that is known and runs.
+    pub(super) fn engine(&self) -> Engine {
+        if EngineFacts(self.database.engine()).base_name() != "postgresql" {
+            Engine::Mysql
+        } else if DatabaseOperator::of_database(self.database.group).is_some() {
+            Engine::OperatedPostgres
+        } else {
+            Engine::Postgres
+        }
+    }
+
+    /// Returns the member that takes its writes, if that is known and works.
     pub(super) fn primary(&self) -> Option<Server> {
-        let database = self.database;
-        let is_alone = database.group.members.len() == 1;
-        let member =
-            database.health().members_up().find(|own| is_alone || database.is_primary(*own))?;
-        Server::of_member(member, database.engine(), self.inventory)
+        let pod = self.inventory.pod(self.database.working_primary()?);
+        let (container, _) = pod.server()?;
+        Some(Server {
+            pod: pod.name.to_string(),
+            container: container.to_owned(),
+            engine: self.engine(),
+        })
     }
 
-    /// Returns the primary if it is a PostgreSQL whose operator restores from its archive.
-    pub(super) fn archiving_primary(&self) -> Option<Server> {
-        self.primary().filter(|own| own.is_postgres && self.method != RestoreMethod::Job)
-    }
-
-    pub(super) fn target_of_drill(&self, now: Timestamp) -> Target {
-        self.drill.target_time(now).map_or(Target::Latest, Target::Time)
+    /// Returns the database inside the server that its operator has created for the application.
+    pub(super) fn database_of_operator(&self) -> Option<String> {
+        let defaults = DatabaseOperator::of_database(self.database.group)?.sql.as_ref()?;
+        let resource = self.surroundings.resource(self.name())?;
+        let named = (defaults.own_names)(resource.value()).database;
+        Some(named.unwrap_or_else(|| defaults.database.replace("{name}", self.name())))
     }
 }
 
@@ -101,8 +107,10 @@ fn unsupported(database: Assessment<'_>, destination: &Destination) -> Stop {
         Err(_) => "No backup of it is known to be usable.".to_owned(),
     });
     lines.push(match DatabaseOperator::of_database(group) {
-        Some(operator) => format!("To restore one, {}.", operator.data.restored_with),
-        None => advice![
+        Some(operator) if !operator.data.restored_with.is_empty() => {
+            format!("To restore one, {}.", operator.data.restored_with)
+        }
+        Some(_) | None => advice![
             command!("firebreak init drill {}/{}", group.namespace, group.name),
             " drafts a Job for your own restore, which --drill=FILE runs."
         ]
@@ -141,34 +149,33 @@ impl Restorer<'_, '_> {
             ]));
         };
         let group = database.group;
-        let drill = if let Some(Some(path)) = &self.args.drill {
-            read_drill(path, group, inventory).with_context(|| path.display().to_string())?
-        } else {
-            // Only dumps need them, so a user who may not list them can still restore with an operator.
-            let cron_jobs = client.list_in(("batch", "v1", "CronJob"), namespace, "").await;
-            match (
-                drafted_drill(group, cron_jobs.as_deref().unwrap_or_default(), inventory),
-                cron_jobs,
-            ) {
-                (Some(drill), _) => drill,
-                (None, Ok(_)) => bail!(unsupported(database, &self.session.destination)),
-                (None, Err(error)) => {
-                    bail!("failed to list the CronJobs that may take its dumps: {error}")
-                }
-            }
-        };
         let of_operator = DatabaseOperator::of_database(group).and_then(|own| own.drill.as_ref());
-        let method = match (&drill.job, of_operator) {
-            (None, Some(of_operator)) => of_operator.method,
-            (None, None) | (Some(_), _) => RestoreMethod::Job,
+        let of_file = match &self.args.drill {
+            Some(Some(path)) => Some(
+                read_drill(path, group, inventory).with_context(|| path.display().to_string())?,
+            ),
+            Some(None) | None => None,
         };
-        let first @ (api_group, version, kind) = method.kinds()[0];
-        let mut resource = None;
-        if method != RestoreMethod::Job {
-            resource = client.get(&named_ref(api_group, version, kind, namespace, name)).await?;
-        }
-        let mut copies = client.list_in(first, namespace, "").await?;
-        copies.retain(|object| Scratch::of_copy(object).is_some());
-        Ok(Original { inventory, database, method, drill, resource, copies })
+        let method = match of_operator {
+            Some(drill) if of_file.as_ref().is_none_or(|spec| spec.job.is_none()) => drill.method,
+            Some(_) | None => RestoreMethod::Job,
+        };
+
+        // Only dumps need them, so a user who may not list them can still restore with an operator.
+        let cron_jobs = async {
+            if of_file.is_some() || method != RestoreMethod::Job {
+                return Ok(Vec::new());
+            }
+            client.list_in(("batch", "v1", "CronJob"), namespace, "").await
+        };
+        let is_for_new_database = self.args.new_database.is_some();
+        let (cron_jobs, surroundings) =
+            tokio::join!(cron_jobs, client.surroundings(namespace, method, is_for_new_database));
+
+        let cron_jobs = cron_jobs.context("failed to list the CronJobs that may take its dumps")?;
+        let Some(drill) = of_file.or_else(|| default_drill(group, &cron_jobs, inventory)) else {
+            bail!(unsupported(database, &self.session.destination));
+        };
+        Ok(Original { inventory, database, method, drill, surroundings: surroundings? })
     }
 }

@@ -1,44 +1,46 @@
-//! Shows the times that a database can be restored to, and refuses the others before anything is created.
+//! Shows the times that a database can be restored to, and asks its primary how far its archive reaches.
 
 use std::time::Duration;
 
 use anyhow::bail;
 use jiff::Timestamp;
+use serde::Deserialize;
 use tokio::time::sleep;
 
 use super::Restorer;
 use super::original::Original;
-use super::queries::Server;
-use super::target::{Target, show_time};
+use super::server::Server;
+use super::target::{describe, show_time};
 use crate::base::advice::{advice, command};
 use crate::cli::inputs::session::Stop;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::model::assessment::Reach;
-use crate::run::restore::copy::RESTORED_FROM;
-use crate::run::restore::job::POINT_IN_TIME_VARIABLE;
+use crate::recover::Scratch;
+use crate::recover::base::Refusal;
+use crate::recover::copy::RESTORED_FROM;
+use crate::recover::plan::Plan;
+use crate::recover::target::{Target, first_second_after as first_second};
 
-/// Returns when PostgreSQL last archived a segment, in seconds since 1970.
-const LAST_ARCHIVED: &str =
-    "SELECT floor(extract(epoch FROM last_archived_time))::bigint FROM pg_stat_archiver";
-const LAST_SEGMENT: &str = "SELECT last_archived_wal FROM pg_stat_archiver";
-const PENDING_SEGMENTS: &str =
-    "SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'";
+const ARCHIVER: &str = "SELECT json_build_object('last_file', last_archived_wal, 'last_time', last_archived_time, \
+    'pending', (SELECT count(*) FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready')) FROM pg_stat_archiver";
+
 /// Seconds to wait for a segment that is being archived, as right after the printed command.
 const ARCHIVE_WAIT: u32 = 15;
 
-/// Rounds up, because a restore cannot stop before the end of its backup, whose record lacks the fraction.
-fn first_second(from: Timestamp) -> Timestamp {
-    Timestamp::from_second(from.as_second() + 1).unwrap_or(from)
+/// What a primary says about its archive.
+#[derive(Deserialize)]
+struct Archiver {
+    last_file: Option<String>,
+    last_time: Option<Timestamp>,
+    /// The number of files that it has yet to archive.
+    pending: u64,
 }
 
 fn reach_of(original: &Original<'_>) -> Result<Reach, String> {
-    match &original.drill.job {
-        Some(job) if !job.to_string().contains(POINT_IN_TIME_VARIABLE) => {
-            Err("a dump has only the data of its own time".to_owned())
-        }
-        Some(_) => Ok(Reach { from: None, since: None, earlier: None, until: None, gap: None }),
-        None => original.database.reach(),
+    if original.drill.job.is_some() {
+        return Err("a dump has only the data of its own time".to_owned());
     }
+    original.database.reach()
 }
 
 fn doubt_from_drill(original: &Original<'_>) -> Option<String> {
@@ -49,10 +51,27 @@ fn doubt_from_drill(original: &Original<'_>) -> Option<String> {
     ))
 }
 
+fn describe_backups_and_copies(original: &Original<'_>) -> Vec<String> {
+    let mut lines = Vec::new();
+    for backup in original.database.backups() {
+        let time = show_time(backup.point.time);
+        lines.push(format!("A recent backup is {}, from {time}.", backup.point.name));
+    }
+
+    let resources = original.surroundings.resources.iter();
+    for copy in resources.filter(|resource| Scratch::of_copy(resource).is_some()) {
+        let source = copy.annotation(RESTORED_FROM).unwrap_or_default();
+        lines.push(format!("The copy {} exists, of {source}.", copy.reference().name));
+    }
+    lines
+}
+
 impl Restorer<'_, '_> {
     pub(super) fn describe_reach(&self, original: &Original<'_>) -> String {
         let group = original.database.group;
-        if original.database.has_nothing_to_restore() {
+        let bases = original.database.bases();
+        let of_earlier_archive = bases.iter().rfind(|base| base.is_in_earlier_archive);
+        if original.database.has_nothing_to_restore() && of_earlier_archive.is_none() {
             return advice![
                 format!("{group} has no backup to restore. "),
                 command!("firebreak backups {}/{}", self.namespace, group.name),
@@ -79,9 +98,9 @@ impl Restorer<'_, '_> {
                 lines.push(format!(
                     "{group} can be restored to any time\n  from  {from}\n  until {until}"
                 ));
-                lines.extend(
-                    earlier.map(|cause| format!("Earlier times are out of reach: {cause}.")),
-                );
+                if let Some(cause) = earlier.filter(|_| of_earlier_archive.is_none()) {
+                    lines.push(format!("Earlier times are out of reach: {cause}."));
+                }
                 lines.extend(gap.map(|cause| format!("The latest times may be missing: {cause}.")));
                 example
             }
@@ -90,18 +109,14 @@ impl Restorer<'_, '_> {
                 Target::Latest.options()
             }
         };
-        lines.extend(doubt_from_drill(original));
-        for backup in original.database.backups() {
+        if let Some(base) = of_earlier_archive {
+            let from = show_time(first_second(base.time));
             lines.push(format!(
-                "A recent backup is {}, from {}.",
-                backup.point.name,
-                show_time(backup.point.time)
+                "An earlier archive has the times from {from} until the database left it."
             ));
         }
-        for copy in &original.copies {
-            let source = copy.annotation(RESTORED_FROM).unwrap_or_default();
-            lines.push(format!("The copy {} exists, of {source}.", copy.reference().name));
-        }
+        lines.extend(doubt_from_drill(original));
+        lines.extend(describe_backups_and_copies(original));
         lines.push(format!(
             "To see the plan for a copy beside it:\n{}",
             self.command(original.name(), &example)
@@ -111,107 +126,116 @@ impl Restorer<'_, '_> {
 
     /// Returns the command after which the archive has a transaction that is later than any time so far.
     pub(super) fn archiving_command(&self, primary: &Server) -> String {
-        let psql = self.exec_command(primary, None, "psql");
-        self.session.line(&psql.flag("-c", ["SELECT txid_current()", "SELECT pg_switch_wal()"]))
+        let psql = primary
+            .program("psql", &["-c", "SELECT txid_current()", "-c", "SELECT pg_switch_wal()"]);
+        self.session.line(&self.exec_command(primary, None, psql))
     }
 
-    pub(super) async fn require_reachable(
+    pub(super) fn explain_refusal(
         &self,
         original: &Original<'_>,
-        time: Timestamp,
-    ) -> anyhow::Result<()> {
-        let refuse = |cause: String, nearest: Target| {
-            Stop(vec![
-                format!(
-                    "{} cannot be restored to {}: {cause}.",
-                    original.database.group,
-                    show_time(time)
-                ),
-                format!("The nearest is to restore it {}:", nearest.describe()),
-                self.command(original.name(), &nearest.options()),
-            ])
+        target: &Target,
+        refusal: &Refusal,
+    ) -> Stop {
+        let group = original.database.group;
+        let cause = &refusal.ending.message;
+        let Some(nearest) = &refusal.nearest else {
+            return Stop(vec![format!("Nothing was created: {cause}.")]);
         };
-        let reach = match reach_of(original) {
-            Ok(reach) => reach,
-            Err(cause) if original.database.has_nothing_to_restore() => {
-                bail!(Stop(vec![format!(
-                    "{} cannot be restored: {cause}.",
-                    original.database.group
-                )]))
-            }
-            Err(cause) => bail!(refuse(cause, Target::Latest)),
-        };
-        if time > self.now {
-            bail!(refuse("that is in the future".to_owned(), Target::Latest));
-        }
-        if let Some(from) = reach.from.map(first_second).filter(|from| time < *from) {
-            let cause =
-                reach.earlier.unwrap_or("that is before the end of its first backup".to_owned());
-            bail!(refuse(cause, Target::Time(from)));
-        }
-        if reach.from.is_none()
-            && let Some(since) = reach.since.filter(|since| time < *since)
-        {
-            let cause = format!("it was created or last restored at {}", show_time(since));
-            bail!(refuse(cause, Target::Latest));
-        }
-        if let Some(until) = reach.until.filter(|until| time > *until) {
-            bail!(refuse("its log is not archived that far".to_owned(), Target::Time(until)));
-        }
-        if let Some(doubt) = doubt_from_drill(original) {
+
+        let wanted =
+            target.time().map(|time| format!(" to {}", show_time(time))).unwrap_or_default();
+        Stop(vec![
+            format!("{group} cannot be restored{wanted}: {cause}."),
+            format!("The nearest is to restore it {}:", describe(nearest)),
+            self.command(original.name(), &self.options_for(nearest)),
+        ])
+    }
+
+    /// Asks the primary how far the archive reaches, and stops if the target is beyond that. Returns what the plan has to
+    /// say about it.
+    pub(super) async fn check_archive(
+        &self,
+        original: &Original<'_>,
+        plan: &mut Plan,
+    ) -> anyhow::Result<Option<String>> {
+        if let Some(doubt) = doubt_from_drill(original).filter(|_| plan.target.time().is_some()) {
             print_diagnostic(&doubt);
         }
-        let Some(primary) = original.archiving_primary() else { return Ok(()) };
-        if self.is_archived(&primary, time).await != Some(false) {
-            return Ok(());
+        if !plan.may_meet_gap() {
+            return Ok(None);
         }
-        if let Some(cause) = reach.gap {
-            bail!(refuse(format!("its log is not archived that far, and {cause}"), Target::Latest));
+
+        let Some(primary) = original.primary() else {
+            return Ok(Some(unchecked(plan, "no primary works")));
+        };
+        let archiver = match self.archiver(&primary, plan.target.time()).await {
+            Ok(archiver) => archiver,
+            Err(error) => return Ok(Some(unchecked(plan, &error.to_string()))),
+        };
+        if !plan.is_from_earlier_archive {
+            plan.status.expect_archived(archiver.last_file.as_deref());
         }
-        bail!(Stop(vec![
-            format!(
-                "The log of {} is not archived up to {} yet. This archives it, and changes no data:",
-                original.database.group,
-                show_time(time)
-            ),
-            self.archiving_command(&primary),
-            "Then:".to_owned(),
-            self.command(original.name(), &self.options_for(&Target::Time(time))),
-        ]))
-    }
 
-    /// Says which writes a restore of all that is archived would lack.
-    pub(super) async fn unarchived_writes(&self, original: &Original<'_>) -> Option<String> {
-        let primary = original.archiving_primary()?;
-        let seconds = self.query(&primary, "postgres", LAST_ARCHIVED).await.ok()?.ok()??;
-        let archived = Timestamp::from_second(seconds.parse().ok()?).ok()?;
-        Some(format!(
-            "It lacks the writes since {}, which are not archived yet. To have them too, run this first:\n{}",
-            show_time(archived),
-            self.archiving_command(&primary)
-        ))
-    }
-
-    /// Returns the last file that the primary has archived. A restore that ends before it has met a gap.
-    pub(super) async fn last_archived_segment(&self, original: &Original<'_>) -> Option<String> {
-        self.query(&original.archiving_primary()?, "postgres", LAST_SEGMENT).await.ok()?.ok()?
-    }
-
-    /// Returns `None` if the server does not say. The restore itself then shows it, because PostgreSQL fails if its log ends early.
-    async fn is_archived(&self, primary: &Server, time: Timestamp) -> Option<bool> {
-        let number =
-            async |sql| self.query(primary, "postgres", sql).await.ok()?.ok()??.parse::<i64>().ok();
-        for _ in 0..ARCHIVE_WAIT {
-            // In this order, a segment that finishes in between is not missed.
-            let pending = number(PENDING_SEGMENTS).await?;
-            if number(LAST_ARCHIVED).await? >= time.as_second() {
-                return Some(true);
+        match (plan.target.time(), archiver.last_time) {
+            (Some(time), Some(archived)) if archived < time => {
+                bail!(self.not_archived_yet(original, &primary, time))
             }
-            if pending == 0 {
-                break;
+            (None, Some(archived)) if !plan.is_drill => Ok(Some(format!(
+                "It lacks the writes since {}, which are not archived yet. To have them too, run this first:\n{}",
+                show_time(Timestamp::from_second(archived.as_second())?),
+                self.archiving_command(&primary)
+            ))),
+            _ => Ok(None),
+        }
+    }
+
+    /// Reads the state of the archive, after a short wait for a segment that may have the time `until`.
+    async fn archiver(
+        &self,
+        primary: &Server,
+        until: Option<Timestamp>,
+    ) -> anyhow::Result<Archiver> {
+        let mut attempts = 1;
+        let mut was_pending = true;
+        loop {
+            let archiver: Archiver =
+                serde_json::from_str(&self.select(primary, "postgres", ARCHIVER).await?)?;
+            // The statistics follow a moment after the last file is done, so look once more after that.
+            if archiver.last_time >= until || !was_pending || attempts == ARCHIVE_WAIT {
+                return Ok(archiver);
             }
+            was_pending = archiver.pending > 0;
+            attempts += 1;
             sleep(Duration::from_secs(1)).await;
         }
-        Some(false)
     }
+
+    fn not_archived_yet(&self, original: &Original<'_>, primary: &Server, time: Timestamp) -> Stop {
+        let target = Target::Time(time);
+        if let Ok(Reach { gap: Some(cause), .. }) = original.database.reach() {
+            return self.explain_refusal(original, &target, &Refusal::after_end_of_log(&cause));
+        }
+
+        let group = original.database.group;
+        Stop(vec![
+            format!(
+                "The log of {group} is not archived up to {} yet. This archives it, and changes no data:",
+                show_time(time)
+            ),
+            self.archiving_command(primary),
+            "Then:".to_owned(),
+            self.command(original.name(), &self.options_for(&target)),
+        ])
+    }
+}
+
+fn unchecked(plan: &Plan, cause: &str) -> String {
+    let consequence = match plan.target {
+        Target::Time(_) => "The restore fails if it ends before that time.",
+        Target::Backup(_) | Target::Latest => {
+            "The restore ends at the first missing segment, without an error."
+        }
+    };
+    format!("Not checked: how far its archive reaches, because {cause}. {consequence}")
 }

@@ -3,16 +3,8 @@
 use jiff::tz::TimeZone;
 use jiff::{Timestamp, Zoned};
 
-use crate::base::advice::{Command, command};
 use crate::base::calendar::parse_own_duration;
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Target {
-    /// A whole second, because not every operator takes fractions.
-    Time(Timestamp),
-    Backup(String),
-    Latest,
-}
+use crate::recover::target::Target;
 
 pub(super) fn parse_target(text: &str) -> Result<Target, String> {
     target_at(text.trim(), Timestamp::now())
@@ -24,13 +16,15 @@ fn target_at(text: &str, now: Timestamp) -> Result<Target, String> {
     }
     let time = if let Some(age) = text.strip_suffix("ago") {
         let age = parse_own_duration(age.trim()).map_err(|error| error.to_string())?;
-        now.checked_sub(age).ok()
+        now.checked_sub(age).and_then(|time| Timestamp::from_second(time.as_second())).ok()
     } else {
         let with_offset =
             text.strip_suffix(" UTC").map_or(text.to_owned(), |time| format!("{time}Z"));
         with_offset.parse().ok().or_else(|| Some(text.parse::<Zoned>().ok()?.timestamp()))
     };
-    match time.and_then(|time| Timestamp::from_second(time.as_second()).ok()) {
+
+    // PostgreSQL stamps its commits to the microsecond.
+    match time.and_then(|time| Timestamp::from_microsecond(time.as_microsecond()).ok()) {
         Some(time) => Ok(Target::Time(time)),
         None if text.parse::<jiff::civil::DateTime>().is_ok() => Err(
             "the time has no zone, expected one at its end, such as Z, +01:00 or [Europe/Berlin]"
@@ -62,22 +56,11 @@ pub(super) fn show_time(time: Timestamp) -> String {
     format!("{utc} ({})", local.strftime("%F %T %Z"))
 }
 
-impl Target {
-    /// Returns the options that ask for the same again, however much later.
-    pub(super) fn options(&self) -> Command {
-        match self {
-            Self::Time(time) => command!("--to {}", time),
-            Self::Backup(name) => command!("--backup {}", name),
-            Self::Latest => command!("--to latest"),
-        }
-    }
-
-    pub(super) fn describe(&self) -> String {
-        match self {
-            Self::Time(time) => format!("as it was at {}", show_time(*time)),
-            Self::Backup(name) => format!("from the backup {name}"),
-            Self::Latest => "with all that is in its backups".to_owned(),
-        }
+pub(super) fn describe(target: &Target) -> String {
+    match target {
+        Target::Time(time) => format!("as it was at {}", show_time(*time)),
+        Target::Backup(name) => format!("from the backup {name}"),
+        Target::Latest => "with all that is in its backups".to_owned(),
     }
 }
 
@@ -88,18 +71,20 @@ mod tests {
     const NOW: Timestamp = Timestamp::constant(1_800_000_000, 900);
 
     #[test]
-    fn time_is_read_in_its_zone_and_rounded_down() {
+    fn time_is_read_in_its_zone_and_to_the_microsecond() {
         let expected = Target::Time("2027-01-15T07:40:00Z".parse().unwrap());
         for text in [
             "20m ago",
-            "2027-01-15T07:40:00.9Z",
+            "2027-01-15T07:40:00.0000009Z",
             "2027-01-15 07:40:00 UTC",
             "2027-01-15 08:40+01:00",
-            "2027-01-15 07:40:00.5+00",
+            "2027-01-15 07:40:00+00",
             "2027-01-15 08:40[Europe/Berlin]",
         ] {
             assert_eq!(target_at(text, NOW).as_ref(), Ok(&expected), "{text}");
         }
+        let exact = target_at("2027-01-15T07:40:00.123456Z", NOW).unwrap();
+        assert_eq!(exact.options().plain(), "--to 2027-01-15T07:40:00.123456Z");
         assert!(target_at("2027-01-15 07:40:00", NOW).unwrap_err().contains("no zone"));
     }
 

@@ -23,6 +23,7 @@ use clap::{ArgGroup, Args, ValueEnum};
 use jiff::Timestamp;
 
 use crate::base::calendar::parse_own_duration;
+use crate::base::object::short_list;
 use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::cluster::ClusterArgs;
 use crate::cli::inputs::project::{HasInputs, Inputs};
@@ -32,7 +33,6 @@ use crate::cli::report::formats::CiFormat;
 use crate::cli::report::templates;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::columns::has_headers;
-use crate::cli::terminal::columns::short_list;
 use crate::cli::terminal::output::TableFormat;
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::risk::{AcceptedRisk, Domain, Limits, Severity, linked_copies};

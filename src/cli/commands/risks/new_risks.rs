@@ -10,12 +10,11 @@ use super::gate::{name, unnamed};
 use super::overview::names_by_reason;
 use super::row::Row;
 use crate::base::advice::{advice, command};
-use crate::base::object::escape_to_one_line;
+use crate::base::object::{escape_to_one_line, short_list};
 use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::formats::ReportEntry;
-use crate::cli::terminal::columns::short_list;
 use crate::model::inventory::ACCEPT_RISK;
 use crate::risk::AcceptedRisk;
 

@@ -6,9 +6,8 @@ use serde_json::{Value, json};
 
 use super::{changes, in_cluster};
 use crate::base::advice::Destination;
-use crate::base::object::escape_to_one_line;
+use crate::base::object::{escape_to_one_line, short_list};
 use crate::cli::inputs::location::SourceLocation;
-use crate::cli::terminal::columns::short_list;
 use crate::model::inventory::Group;
 use crate::risk::Finding;
 

@@ -25,8 +25,8 @@ use crate::cli::terminal::sanitize::{self, print_diagnostic};
 use crate::cli::terminal::style::Paint;
 use crate::cli::terminal::{Outcome, is_broken_pipe};
 use crate::cluster::k8s::stored_runs::approval_request;
+use crate::recover::network::ISOLATION_CHECK;
 use crate::run::narrative::{Narrative, preflight_summary};
-use crate::run::restore::network::ISOLATION_CHECK;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// Maximum time to keep retrying while the API server is unavailable.

@@ -7,7 +7,6 @@ use fastrand::Rng;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use super::remains::{Remaining, Remains, needs_of_record};
 use crate::admit::database_record::Recordable;
 use crate::admit::view::View;
 use crate::api::history::database_record::DatabaseRecord;
@@ -23,10 +22,12 @@ use crate::guard::deletion::{
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::WayBack;
 use crate::model::inventory::{
-    FIRST_POLICY, Inventory, Origin, Revision, engines, shipped_profiles,
+    FIRST_POLICY, Inventory, Need, Origin, Revision, engines, shipped_profiles,
 };
 use crate::operators::DatabaseOperator;
-use crate::run::restore::fields::merged;
+use crate::recover::fields::merged;
+use crate::recover::undelete::found::Found;
+use crate::recover::undelete::{self, Planner};
 
 const SEEDS: u64 = 16;
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);
@@ -211,27 +212,27 @@ fn record(objects: &[Object], view: &View) -> Option<DatabaseRecord> {
 
 /// Returns the plan of `undelete` once the resource is gone.
 fn plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) -> WayBack {
-    let mut volumes = Vec::new();
-    for recorded in record.volumes.iter().filter(|own| own.retained) {
-        let volume = find(objects, "PersistentVolume", &recorded.volume).clone();
-        if !volume.is_terminating() {
-            volumes.push(Remaining {
-                recorded,
-                volume,
-                is_claimed: false,
-                is_rebound: false,
-                was_reused: false,
-            });
+    let mut found = Found::default();
+    let retained = record.volumes.iter().filter(|own| own.retained);
+    found.add(retained.map(|own| find(objects, "PersistentVolume", &own.volume).clone()));
+
+    let request = undelete::Request::default();
+    if !takes_namespace {
+        // A record has no finalizers, so only the resource itself shows what goes with it.
+        let with_resource = Need::all_of(&objects[1]);
+        let mut staying = Planner { request: &request, found: &found }.needs_to_read(record);
+        staying.retain(|need| {
+            !with_resource.iter().any(|own| own.name == need.name && own.goes_with_resource)
+        });
+
+        found.add([objects[0].clone()]);
+        for need in staying {
+            found.add(Object::new(
+                json!({"apiVersion": "v1", "kind": need.kind, "metadata": {"name": need.name}}),
+            ));
         }
     }
-    // A record has no finalizers, so only the resource itself shows what goes with it.
-    let with_resource = crate::model::inventory::Need::all_of(&objects[1]);
-    let mut missing = needs_of_record(record);
-    missing.retain(|need| {
-        takes_namespace
-            || with_resource.iter().any(|own| own.name == need.name && own.goes_with_resource)
-    });
-    Remains { record, volumes, unusable: Vec::new(), missing }.way_back(None)
+    Planner { request: &request, found: &found }.remains(record).way_back(None)
 }
 
 /// The kinds of case, each of which has to occur.

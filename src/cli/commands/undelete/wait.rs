@@ -10,7 +10,7 @@ use crate::api::history::database_record::DatabaseRecord;
 use crate::base::advice::command;
 use crate::base::calendar::format_duration;
 use crate::base::object::{Object, ObjectRef};
-use crate::run::restore::fields::items;
+use crate::recover::undelete::found::is_going;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(300);
 /// A wait that is shorter is not worth a line.
@@ -55,12 +55,6 @@ impl Goal {
             }
         }
     }
-}
-
-/// Whether an object is being deleted, or waits for the garbage collector.
-pub(super) fn is_going(object: &Object, record: &DatabaseRecord) -> bool {
-    let mut owners = items(&object.value()["metadata"]["ownerReferences"]);
-    object.is_terminating() || owners.any(|owner| owner["uid"] == record.uid)
 }
 
 impl Undeleter<'_, '_> {

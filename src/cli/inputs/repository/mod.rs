@@ -56,7 +56,7 @@ use anyhow::ensure;
 use super::cluster::exclude_world;
 use super::files;
 use super::manifest::{Manifest, ManifestReader, ManifestSet, NO_FILES, ReadFailure};
-use crate::cli::terminal::columns::short_list;
+use crate::base::object::short_list;
 use clusters::Cluster;
 use kustomization::{directory, git_root, identity};
 use passes::Pass;

@@ -131,8 +131,6 @@ pub(super) async fn discover(
     let body = requests::get(client, "/apis").await?;
     let groups: ApiGroupList = serde_json::from_slice(&body).map_err(DecodeError::from)?;
     let mut discovery = Discovery { wanted: wanted.clone(), ..Discovery::default() };
-    let core = resources(client, "", "v1").await?;
-    discovery.add("", "v1", core);
     // One after another, a few dozen groups take minutes while the API server is slow.
     let mut requests = Vec::new();
     for group in &groups.groups {
@@ -140,7 +138,9 @@ pub(super) async fn discover(
             requests.push(discover_group(client, group, wanted));
         }
     }
-    for of_group in join_all(requests).await {
+    let (core, of_groups) = tokio::join!(resources(client, "", "v1"), join_all(requests));
+    discovery.add("", "v1", core?);
+    for of_group in of_groups {
         discovery.kinds.extend(of_group.kinds);
         discovery.failed_groups.extend(of_group.failed_groups);
     }
@@ -182,8 +182,12 @@ impl ApiGroup {
 /// Discovers the kinds of a group, each in the first version that serves it.
 async fn discover_group(client: &Client, group: &ApiGroup, wanted: &WantedKinds) -> Discovery {
     let mut discovery = Discovery { wanted: wanted.clone(), ..Discovery::default() };
-    for version in group.ordered_versions() {
-        match resources(client, &group.name, version).await {
+    let requests = group
+        .ordered_versions()
+        .into_iter()
+        .map(|version| async move { (version, resources(client, &group.name, version).await) });
+    for (version, response) in join_all(requests).await {
+        match response {
             Ok(resources) => discovery.add(&group.name, version, resources),
             // The version was removed in the meantime.
             Err(WatchError::Rejected(status)) if status.code == 404 => {}

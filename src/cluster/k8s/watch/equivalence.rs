@@ -14,7 +14,7 @@ use crate::guard::judge::judge;
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::{Assessment, Thresholds};
 use crate::model::inventory::{ClusterCache, GroupId, Inventory, PodId, Updater};
-use crate::run::restore::fields::merged;
+use crate::recover::fields::merged;
 
 const NOW: Timestamp = Timestamp::constant(1_796_000_000, 0);
 

@@ -16,7 +16,7 @@ use crate::base::object::Object;
 use crate::model::inventory::PROFILE;
 
 /// More than a replica sends, because a user waits for a command, and a slow API server delays each list.
-const MAX_CONCURRENT_LISTS: usize = 16;
+const MAX_CONCURRENT_LISTS: usize = 64;
 
 /// Maximum number of attempts per list.
 const MAX_ATTEMPTS: u32 = 3;
@@ -46,26 +46,47 @@ pub async fn read<T: Default>(
     wanted: impl Fn(&ServedKind) -> bool,
     put: impl Fn(&mut T, Object),
 ) -> anyhow::Result<Vec<ListedKind<T>>> {
-    let mut discovery = discover_kinds(client, &WantedKinds::with_profiles(given.iter())).await?;
-    let mut served = discovery.kinds.iter();
-    if let Some(served) = served.find(|it| it.group == GROUP && it.kind == PROFILE && wanted(it)) {
-        // If this list fails, so does the one below, which reports it.
-        let profiles = list(client, served, Vec::push).await.unwrap_or_default();
-        let kinds = WantedKinds::with_profiles(profiles.iter().chain(given));
-        if kinds != discovery.wanted {
-            discovery = discover_kinds(client, &kinds).await?;
+    let discovery = discover_kinds(client, &WantedKinds::with_profiles(given.iter())).await?;
+    let profiles = async {
+        let mut served = discovery.kinds.iter();
+        match served.find(|kind| kind.group == GROUP && kind.kind == PROFILE && wanted(kind)) {
+            // If this list fails, so does the other one of the profiles, which reports it.
+            Some(served) => list(client, served, Vec::push).await.unwrap_or_default(),
+            None => Vec::new(),
         }
+    };
+    // Few clusters have a profile that reads further kinds, so the others need not wait for the profiles.
+    let (profiles, mut lists) = tokio::join!(profiles, list_all(client, &discovery, &wanted, &put));
+
+    let kinds = WantedKinds::with_profiles(profiles.iter().chain(given));
+    if kinds != discovery.wanted {
+        let discovery = discover_kinds(client, &kinds).await?;
+        let is_new = |kind: &ServedKind| {
+            wanted(kind) && !lists.iter().any(|listed| listed.served.is_same_kind(kind))
+        };
+        let further = list_all(client, &discovery, &is_new, &put).await;
+        lists.extend(further);
     }
+    Ok(lists)
+}
+
+async fn list_all<T: Default>(
+    client: &Client,
+    discovery: &Discovery,
+    wanted: &impl Fn(&ServedKind) -> bool,
+    put: &impl Fn(&mut T, Object),
+) -> Vec<ListedKind<T>> {
     let failed_groups = discovery.failed_groups.iter();
     let undiscovered = failed_groups.flat_map(|group| discovery.wanted.undiscovered(group));
-    let undiscovered = undiscovered.filter(|it| !discovery.has(it));
+    let undiscovered = undiscovered.filter(|kind| !discovery.has(kind));
     let kinds: Vec<ServedKind> = discovery.kinds.iter().cloned().chain(undiscovered).collect();
-    let kinds = kinds.into_iter().filter(|it| !it.names_only && wanted(it));
+
+    let kinds = kinds.into_iter().filter(|kind| !kind.names_only && wanted(kind));
     let lists = kinds.map(|served| async {
-        let objects = list(client, &served, &put).await;
+        let objects = list(client, &served, put).await;
         ListedKind { served, objects }
     });
-    Ok(stream::iter(lists).buffered(MAX_CONCURRENT_LISTS).collect().await)
+    stream::iter(lists).buffered(MAX_CONCURRENT_LISTS).collect().await
 }
 
 async fn discover_kinds(client: &Client, kinds: &WantedKinds) -> anyhow::Result<Discovery> {

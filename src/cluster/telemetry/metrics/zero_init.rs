@@ -4,7 +4,7 @@
 use super::gauges::OPEN_PHASES;
 use super::runs::{sample, tick_sample};
 use super::{ExperimentLabels, Family, Sample};
-use crate::run::restore;
+use crate::recover;
 
 /// Abort reasons that give a run the outcome `Aborted`.
 const ABORT_REASONS: &[&str] = &[
@@ -145,7 +145,7 @@ pub fn global_zeros() -> Vec<Sample> {
         let to_sample = |reason: &&str| sample(Family::Reasons, &[outcome, reason], 0.0);
         reasons.iter().map(to_sample)
     });
-    let drills = restore::reason::BY_OUTCOME.iter().flat_map(|(outcome, reasons)| {
+    let drills = recover::reason::BY_OUTCOME.iter().flat_map(|(outcome, reasons)| {
         let to_sample =
             move |reason: &&str| sample(Family::Reasons, &[&format!("{outcome:?}"), reason], 0.0);
         reasons.iter().map(to_sample)

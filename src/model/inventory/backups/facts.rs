@@ -36,6 +36,8 @@ pub(crate) struct BackupFacts {
     /// The major version of its data now.
     pub(crate) major_version: Option<u32>,
     pub(crate) drills: Drills,
+    /// The names of the VolumeSnapshots that its operator has labelled as its own, whether or not they count.
+    pub(crate) snapshots: Vec<String>,
 }
 
 /// A reason why a database may have backups that firebreak does not see.
@@ -144,6 +146,11 @@ impl BackupFacts {
             }
             if newer < POINTS_PER_FATE || expires_last {
                 kept.push(point);
+            } else if let Some(oldest) =
+                kept.iter_mut().rfind(|other| other.shares_fate_with(&point))
+                && point.source.is_operators()
+            {
+                oldest.older.push((point.time, point.object));
             }
         }
         kept.shrink_to_fit();

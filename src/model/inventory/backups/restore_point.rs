@@ -14,7 +14,12 @@ use crate::operators::DatabaseOperator;
 pub struct RestorePoint {
     /// Names the record, as in `Backup nightly`.
     pub(crate) name: String,
+    /// The name of the operator's backup object, if it has one.
+    pub(crate) object: Option<String>,
     pub time: Timestamp,
+    /// The times and the objects of the operator's earlier backups that share its fate, newest first. Only a restore
+    /// needs them.
+    pub(crate) older: Vec<(Timestamp, Option<String>)>,
     pub(crate) source: BackupSource,
     /// The Backup object of the full backup that it builds on, if the deletion of that deletes its data.
     pub(crate) base: Option<String>,
@@ -102,7 +107,9 @@ impl RestorePoint {
     pub(crate) fn new(name: String, time: Timestamp, source: BackupSource) -> Self {
         Self {
             name,
+            object: None,
             time,
+            older: Vec::new(),
             log_use: if source.is_operators() { LogUse::Optional } else { LogUse::None },
             source,
             store: BackupStore::Unnamed,

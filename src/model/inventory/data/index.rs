@@ -12,6 +12,8 @@ pub(crate) struct DataIndex {
     pub(crate) databases: BTreeMap<GroupId, DatabaseData>,
     /// The database of each volume and repository, by namespace and claim.
     claims: BTreeMap<SharedStr, BTreeMap<SharedStr, GroupId>>,
+    /// The claims with a volume that belong to no database, by namespace.
+    other_claims: BTreeMap<SharedStr, Vec<SharedStr>>,
 }
 
 impl DataIndex {
@@ -27,6 +29,16 @@ impl DataIndex {
                 let namespace = NamespaceData::new(world, inventory, &first.namespace, neighbours);
                 index.add(&first.namespace, namespace.databases);
             }
+        }
+
+        for (namespace, claims) in world.scope.namespaces(&world.store.claims) {
+            let of_databases = index.claims.get(namespace);
+            let others = claims.iter().filter(|(name, claim)| {
+                let has_data = !claim.is_pending && !claim.is_lost && !claim.is_terminating;
+                has_data && of_databases.is_none_or(|known| !known.contains_key(*name))
+            });
+            let names = others.map(|(name, _)| name.clone()).collect();
+            index.other_claims.insert(namespace.clone(), names);
         }
         index
     }
@@ -58,6 +70,11 @@ impl Inventory {
     /// Returns the database that has its data or its backups in a claim.
     pub(crate) fn database_with_claim(&self, namespace: &str, claim: &str) -> Option<GroupId> {
         self.contents_in(namespace).data.claims.get(namespace)?.get(claim).copied()
+    }
+
+    /// Returns the claims of a namespace that have a volume, and belong to no database.
+    pub(crate) fn claims_without_database(&self, namespace: &str) -> &[SharedStr] {
+        self.contents_in(namespace).data.other_claims.get(namespace).map_or(&[], Vec::as_slice)
     }
 
     /// Returns a copy in which the claims of a database are in other states.

@@ -19,6 +19,9 @@ pub(crate) const FIRST_POLICY: &str = "firebreak.dev/first-reclaim-policy";
 /// Label of a claim that `undelete` has created, with the creation time of its volume in seconds since 1970.
 pub(crate) const VOLUME_CREATED: &str = "firebreak.dev/volume-created";
 
+/// Start of the names of the claims and pods with which `undelete` reads a volume. The rest is the name of its old claim.
+pub(crate) const INSPECTION_PREFIX: &str = "firebreak-inspect-";
+
 /// A volume that has outlived its claim.
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ReleasedVolume {
@@ -65,7 +68,12 @@ impl Volume {
     pub(crate) fn from_object(object: &Object) -> Self {
         let volume = object.value();
         let claim = &volume["spec"]["claimRef"];
-        let is_bound = claim.is_object() && volume["status"]["phase"] != "Released";
+
+        // An inspection only borrows a volume, which stays that of the deleted database.
+        let inspected_claim = text(claim, "/name").strip_prefix(INSPECTION_PREFIX);
+        let is_bound = claim.is_object()
+            && volume["status"]["phase"] != "Released"
+            && inspected_claim.is_none();
         let mut affinity = NodeAffinity::read(&volume["spec"]["nodeAffinity"]["required"]);
         // Older volumes have only a label, which lists their zones.
         if let Some(zones) = object.label(ZONE).filter(|_| affinity.0.is_empty()) {
@@ -84,7 +92,7 @@ impl Volume {
         let released = (is_retained && claim.is_object() && !is_bound).then(|| ReleasedVolume {
             name: name.clone(),
             namespace: text(claim, "/namespace").into(),
-            claim: text(claim, "/name").into(),
+            claim: inspected_claim.unwrap_or(text(claim, "/name")).into(),
             since: super::lenient::timestamp(volume, "/status/lastPhaseTransitionTime"),
             is_kept: keeping == Keeping::Kept,
         });

@@ -9,7 +9,7 @@ use tokio::time::Instant;
 use super::steps::Step;
 use crate::backup::plugin_rollout;
 use crate::base::object::{Object, ObjectRef};
-use crate::run::restore::copy::RESTORED_FROM;
+use crate::recover::copy::RESTORED_FROM;
 
 /// Time for which a Cluster must stay ready. It is still ready for a moment after it is changed.
 const SETTLE_TIME: Duration = Duration::from_secs(20);

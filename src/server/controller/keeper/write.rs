@@ -20,7 +20,7 @@ use crate::cluster::k8s::dynamic::{
 use crate::model::assessment::age_of;
 use crate::model::inventory::FIRST_POLICY;
 use crate::operators::Undelete;
-use crate::run::restore::portable::left_out_of;
+use crate::recover::portable::left_out_of;
 
 const REMOVED_PERIOD: Duration = Duration::from_hours(24);
 
@@ -80,6 +80,7 @@ pub(super) async fn update(
     if record.pod.is_empty() {
         record.pod.clone_from(&old.pod);
     }
+    database.keep_standby_volumes(&mut record, &old);
     record.removed = removed_objects(&old, &record, now);
     // `undelete` creates those again too, so it has to know what their manifests lack.
     let removed = record.removed.iter().filter_map(RemovedObject::object);

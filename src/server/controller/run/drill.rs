@@ -14,11 +14,11 @@ use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::ApiError;
 use crate::cluster::k8s::stored_runs::{LoadedRun, resource_version};
 use crate::model::inventory::UNCHECKED_ANNOTATION;
+use crate::recover::diagnosis::failure_record;
 use crate::run::advance::{DrillEffect, advance_drill};
+use crate::run::drill::failed_experiments;
+use crate::run::drill::warnings::checks_nothing;
 use crate::run::observed::{Observation, Observed};
-use crate::run::restore::diagnosis::failure_record;
-use crate::run::restore::failed_experiments;
-use crate::run::restore::warnings::checks_nothing;
 use crate::server::controller::queue::Requeue;
 
 impl Scheduler {

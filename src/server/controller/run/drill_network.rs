@@ -10,8 +10,8 @@ use tokio::time::timeout;
 
 use super::evidence::CONNECT_TIMEOUT;
 use crate::base::object::Object;
-use crate::run::restore::Scratch;
-use crate::run::restore::network::{
+use crate::recover::Scratch;
+use crate::recover::network::{
     BLOCKED_PORT, CONTROL_PORT, Direction, Isolation, NamespacePolicies,
 };
 

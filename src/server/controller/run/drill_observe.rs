@@ -11,24 +11,38 @@ use crate::base::object::ObjectRef;
 use crate::cluster::k8s::dynamic::ApiError;
 use crate::cluster::k8s::stored_runs::{LoadedRun, firebreak_ref};
 use crate::model::inventory::RESTORE_TEST;
+use crate::recover::Scratch;
+use crate::recover::checks::Answer;
+use crate::recover::network::{ISOLATION_CHECK, NETWORK_POLICY};
+use crate::recover::plan::Plan;
+use crate::recover::progress::{Instance, Progress, ServerPod};
+use crate::recover::reason::Ending;
 use crate::run::advance::DrillObserved;
 use crate::run::observed::{Member, ProbeResult};
-use crate::run::restore::Scratch;
-use crate::run::restore::checks::Answer;
-use crate::run::restore::diagnosis::diagnose;
-use crate::run::restore::network::{ISOLATION_CHECK, NETWORK_POLICY};
-use crate::run::restore::progress::{Instance, Progress};
-use crate::run::restore::reason::Ending;
 use crate::run::sql_endpoint::SqlEndpoint;
 use crate::server::probes::RunProbes;
 
 pub(super) fn scratch_of(loaded: &LoadedRun) -> Scratch<'_> {
-    Scratch { namespace: &loaded.run.namespace, run: &loaded.run.name, uid: &loaded.run.uid }
+    Scratch { namespace: &loaded.run.namespace, run: Some(&loaded.run.name), uid: &loaded.run.uid }
 }
 
 /// Returns the RestoreTest of a database, which is named after its UID.
 pub(super) fn restore_test_ref(namespace: &str, source: &RestoreSource) -> ObjectRef {
     firebreak_ref(RESTORE_TEST, namespace, &source.uid)
+}
+
+/// Returns the restored server as the member that probes check.
+fn as_member(server: Option<ServerPod>, namespace: &str) -> Member {
+    let Some(ServerPod { name, uid, ip, container }) = server else { return Member::default() };
+    Member {
+        namespace: namespace.to_owned(),
+        name,
+        uid,
+        ip,
+        container,
+        ready: true,
+        ..Member::default()
+    }
 }
 
 impl Scheduler {
@@ -47,16 +61,14 @@ impl Scheduler {
         let is_leader = role == ReplicaRole::Leader;
         match (status.phase, method) {
             (RunPhase::Preflight, _) => {
-                observed.prepared = Some(self.prepare(loaded, spec, 0).await?);
+                observed.prepared = Some(self.first_plan(loaded, spec, is_leader).await?);
             }
             (RunPhase::Injecting | RunPhase::Active, Some(method)) => {
-                let mut instance = self
+                let (name, selector) = (scratch.name(), scratch.selector(method));
+                let instance = self
                     .client
-                    .instance(scratch.namespace, &scratch.name(), method, &scratch.selector(method))
+                    .observe_restore(scratch.namespace, &name, method, &selector, (self.now)())
                     .await?;
-                instance.refusals =
-                    self.client.refusals(scratch.namespace, &scratch.name(), &instance).await?;
-                instance.diagnosis = self.diagnosis(scratch, &instance).await;
                 if is_leader {
                     let is_verified = status.checks.iter().any(|check| {
                         check.name == ISOLATION_CHECK && check.result == CheckOutcome::Good
@@ -72,15 +84,15 @@ impl Scheduler {
                     Progress::NeedsObject if is_leader && !was_deleted => {
                         let existing = instance.objects.len();
                         let prepared = self.prepare(loaded, spec, existing).await?;
-                        if let (Ok((_, manifests)), 0) = (&prepared, existing) {
-                            observed.isolation = Some(manifests.isolation.clone());
+                        if let (Ok(plan), 0) = (&prepared, existing) {
+                            observed.isolation = Some(plan.manifests.isolation.clone());
                         }
                         observed.prepared = Some(prepared);
                     }
                     Progress::Up { server, .. }
                         if is_leader && status.phase == RunPhase::Active =>
                     {
-                        let server = server.unwrap_or_default();
+                        let server = as_member(server, scratch.namespace);
                         observed.answers = Some(self.answers(loaded, spec, &server));
                         probes = self.scratch_probes(loaded, spec, server).await;
                     }
@@ -96,6 +108,25 @@ impl Scheduler {
             _ => {}
         }
         Ok((observed, probes))
+    }
+
+    /// Plans a drill, and notes how far the archive reaches now, so that a gap in it will show.
+    async fn first_plan(
+        &self,
+        loaded: &LoadedRun,
+        spec: &RestoreSpec,
+        is_leader: bool,
+    ) -> Result<Result<Plan, Ending>, ApiError> {
+        let mut prepared = self.prepare(loaded, spec, 0).await?;
+        if let Ok(plan) = &mut prepared
+            && plan.may_meet_gap()
+            && !plan.is_from_earlier_archive
+            && is_leader
+        {
+            let file = Box::pin(self.last_archived_file(loaded, spec)).await;
+            plan.status.expect_archived(file.as_deref());
+        }
+        Ok(prepared)
     }
 
     async fn observe_cleanup(
@@ -136,12 +167,6 @@ impl Scheduler {
             Some(next) => self.is_deletion_forbidden(next.reference()).await,
             None => false,
         }
-    }
-
-    /// Reads why the restore failed from the logs of its containers.
-    async fn diagnosis(&self, scratch: Scratch<'_>, instance: &Instance) -> Option<Ending> {
-        let (pod, containers) = instance.suspect((self.now)())?;
-        diagnose(&self.client.logs(scratch.namespace, pod, &containers).await)
     }
 
     fn answers(

@@ -19,9 +19,9 @@ use crate::chaos::PROGRAM_LABELS;
 use crate::cluster::k8s::dynamic::ApiError;
 use crate::cluster::k8s::stored_runs::{StoredRun, created, firebreak_ref};
 use crate::model::inventory::RESTORE_DRILL_LABEL;
+use crate::recover::{Scratch, orphaned_job};
 use crate::run::pin;
 use crate::run::pin::{RUN_NAMESPACE_ANNOTATION, RUN_UID_LABEL};
-use crate::run::restore::{Scratch, orphaned_job};
 use crate::run::sanctioned::RUN_KIND;
 use crate::server::controller::passes::{Pace, Passes};
 use crate::server::controller::queue::Requeue;
@@ -123,7 +123,8 @@ impl Scheduler {
     async fn sweep_scratch(&self, scratch: Scratch<'_>, object: &Object) -> Result<(), ApiError> {
         match self.client.delete_scratch(scratch, object).await {
             Err(forbidden) if forbidden.lacks_permission() && !object.is_terminating() => {
-                let run = firebreak_ref(RUN_KIND, scratch.namespace, scratch.run);
+                let Some(run) = scratch.run else { return Err(forbidden) };
+                let run = firebreak_ref(RUN_KIND, scratch.namespace, run);
                 self.client.delete(&run, scratch.uid, None).await
             }
             other => other,

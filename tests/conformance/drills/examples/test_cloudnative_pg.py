@@ -10,7 +10,7 @@ from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
 from conformance.drills.examples.example import ENDPOINT, S3_KEY, Example
 from conformance.drills.library.stack import SIZED
 from conformance.drills.replicated import CLUSTERS
-from conformance.drills.test_restore import printed
+from conformance.drills.test_restore import bring_back
 from harness.node import Object
 from harness.system import until
 
@@ -63,7 +63,7 @@ class Postgres(Example):
         until("the archive", lambda: self.sql(f"SELECT 1 FROM pg_stat_archiver WHERE last_archived_wal >= '{segment}'"))
         [command] = self.commands("The way back")
         output = self.shell.run(f"{command.replace('20m', f'{time.time() - before:.0f}s')} --yes")
-        self.shell.run(printed(output, "pg_dump").replace("TABLE", "orders"))
+        bring_back(self.shell, output, "orders")
         assert self.sql("SELECT count(*) FROM orders") == "100"
         self.shell.follow(output, "--discard")
 

@@ -7,7 +7,7 @@ import pytest
 
 from conformance.cluster import S3, Cluster
 from conformance.drills.examples.example import ENDPOINT, S3_KEY, Example
-from conformance.drills.test_restore import printed
+from conformance.drills.test_restore import bring_back
 from harness import images
 from harness.node import Node
 
@@ -76,8 +76,8 @@ def test_k3s_mysql(guarded: Cluster, node: Node, tmp_path: Path) -> None:
     stack.kubectl(*mysql("DROP TABLE dev_db.orders"))
     [command] = stack.commands("The way back")
     output = stack.shell.run(f"{command.replace('2026-11-21', dumped)} --yes")
-    # The server also has the client's database, which is larger.
-    stack.shell.run(printed(output, "TABLE").replace("TABLE", "orders").replace("DATABASE", "dev_db"))
+    # The server also has the client's database, so the step leaves the choice to the user.
+    bring_back(stack.shell, output.replace("DATABASE", "dev_db"), "orders")
     assert stack.kubectl(*mysql("SELECT id FROM dev_db.orders")).split() == ["1", "2"]
     stack.shell.follow(output, "--discard")
     stack.remove("sanctionedexperiments", "statefulsets")

@@ -8,7 +8,7 @@ import pytest
 from conformance.audit import seconds
 from conformance.cluster import S3, Cluster
 from conformance.drills.examples.example import ENDPOINT, S3_KEY, Example
-from conformance.drills.test_restore import printed
+from conformance.drills.test_restore import bring_back
 from harness import debian, images
 from harness.node import Node, Object
 from harness.system import until
@@ -108,7 +108,7 @@ def test_pake(guarded: Cluster, node: Node, tmp_path: Path) -> None:
     annotation, restore = stack.commands("The way back")
     stack.shell.run(annotation)
     output = stack.shell.run(f"{restore} --yes")
-    stack.shell.run(printed(output, "TABLE").replace("TABLE", "orders"))
+    bring_back(stack.shell, output, "orders")
     until("the rows", lambda: stack.kubectl(*psql("SELECT count(*) FROM orders")).strip() == "100", timeout=10)
     stack.shell.follow(output, "--discard")
     assert "Passed (Restored)" in stack.shell.run("firebreak restore database/pake-postgresql --drill")

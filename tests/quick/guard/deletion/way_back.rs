@@ -42,7 +42,7 @@ fn denial_names_what_goes_with_the_namespace_and_the_command_that_saves_it() {
         plain("mysql", 1).with("StatefulSet", "db", &json!({"spec": {"template": {"spec": pod}}}));
     assert_denied(
         &world.delete("Namespace", "shop"),
-        "kubectl get --namespace shop configmap/settings secret/login -o json",
+        "kubectl get --namespace shop configmap/settings secret/login --ignore-not-found -o json",
     );
     assert!(
         promise(&world).ends_with("also needs what goes with it: ConfigMap settings, Secret login")
@@ -180,5 +180,8 @@ fn deletion_of_the_resource_saves_what_the_loss_of_the_namespace_would_take_too(
         "orders",
         &json!({"spec": {"backup": {"barmanObjectStore": store}}}),
     );
-    assert_denied(&world.delete("Cluster", "orders"), "secret/orders-app secret/s3 -o json");
+    assert_denied(
+        &world.delete("Cluster", "orders"),
+        "secret/orders-app secret/s3 --ignore-not-found -o json",
+    );
 }
