@@ -22,6 +22,13 @@ def demo() -> Iterator[str]:
         yield link
 
 
+@pytest.fixture
+def unused_demo() -> Iterator[str]:
+    """A console keeps what was typed on a page, so a test that relies on the first text needs one of its own."""
+    with served("demo", "--ui") as link:
+        yield link
+
+
 @pytest.mark.parametrize(("width", "scheme"), [(390, "dark"), (1366, "light")])
 def test_every_page_of_the_demo_fits_and_is_marked_as_an_example(
     page: Page, demo: str, width: int, scheme: Literal["dark", "light"]
@@ -168,8 +175,8 @@ def test_what_if_judges_while_typing_and_applies_its_fix(page: Page, demo: str) 
     assert "2" not in editor.input_value()
 
 
-def test_what_if_keeps_its_text_through_a_reload_enter_and_back(page: Page, demo: str) -> None:
-    visit(page, demo + "what-if?database=orders/orders-db")
+def test_what_if_keeps_its_text_through_a_reload_enter_and_back(page: Page, unused_demo: str) -> None:
+    visit(page, unused_demo + "what-if?database=orders/orders-db")
     editor = page.get_by_label("Chaos object")
     typed = editor.input_value().replace("mode: one", 'mode: fixed\n  value: "2"')
     typed += "      cnpg.io/instanceRole: replica\n"
