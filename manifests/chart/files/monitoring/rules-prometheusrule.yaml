@@ -356,7 +356,7 @@ spec:
           annotations:
             summary: "The log archive of {{ $labels.database }} fails or has stalled"
             description: >-
-              Recent writes to {{ $labels.database }} are in no backup.
+              Recent writes to {{ $labels.database }} are in no backup, and the log that waits can fill its volume.
             runbook_url: docs/runbook/FirebreakArchiveFailing.md
         - alert: FirebreakBackupsStopped
           expr: |
@@ -369,6 +369,19 @@ spec:
             description: >-
               {{ $labels.database }} has no schedule that works, or a backup that is stuck.
             runbook_url: docs/runbook/FirebreakBackupsStopped.md
+        - alert: FirebreakVolumeAlmostFull
+          expr: |
+            max by (namespace, database, persistentvolumeclaim) (max_over_time(firebreak_database_claim[2m]))
+              * on (namespace, persistentvolumeclaim) group_left ()
+            max by (namespace, persistentvolumeclaim) (1 - kubelet_volume_stats_available_bytes / kubelet_volume_stats_capacity_bytes) > 0.8
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: "A volume of {{ $labels.database }} is almost full"
+            description: >-
+              The claim {{ $labels.persistentvolumeclaim }} is {{ $value | humanizePercentage }} full. A database stops when its volume is.
+            runbook_url: docs/runbook/FirebreakVolumeAlmostFull.md
         - alert: FirebreakReleasedVolumesOld
           expr: |
             max by (namespace) (max_over_time(firebreak_released_volume{old="true"}[2m])) > 0
