@@ -101,7 +101,11 @@ impl Markers {
         let password = self.next(place);
         let script = match command {
             Value::Array(words) => words.last_mut().filter(|last| is_command("source", last)),
-            _ => Some(&mut *command),
+            Value::Null
+            | Value::Bool(_)
+            | Value::Number(_)
+            | Value::String(_)
+            | Value::Object(_) => Some(&mut *command),
         };
 
         if let Some(Value::String(script)) = script {
