@@ -116,25 +116,6 @@ fn orders(steps: &[Step]) -> Vec<Vec<Step>> {
 }
 
 #[test]
-fn every_order_ends_with_the_same_backups() {
-    for kind in KINDS {
-        for on_update in ["Never", "Inject"] {
-            let settings = json!({"onUpdate": on_update, "allowRestart": true});
-            let expected = Simulation::new(kind, &settings).outcome(&STEPS[..3]);
-            assert_ne!(expected, manifest(kind)["spec"], "{kind}");
-            for order in orders(&STEPS) {
-                let position = |step| order.iter().position(|found| *found == step);
-                let is_older = position(Step::Write) < position(Step::ApplyDefaults);
-                let is_left = is_older && (on_update == "Never" || kind == "PostgresCluster");
-                let expected = if is_left { &manifest(kind)["spec"] } else { &expected };
-                let found = Simulation::new(kind, &settings).outcome(&order);
-                assert_eq!(&found, expected, "{kind}, {on_update}: {order:?}");
-            }
-        }
-    }
-}
-
-#[test]
 fn late_backups_restart_no_database_without_permission() {
     let late = [Step::ApplyDefaults, Step::Write, Step::CreateSecret];
     let settings = json!({"onUpdate": "Never"});
@@ -158,5 +139,28 @@ fn replacement_gets_its_backups_back_while_nothing_can_be_looked_up() {
         simulation.lookup = Lookup::default();
         simulation.admit(manifest(kind), false);
         assert_eq!(simulation.stored.unwrap()["spec"], before["spec"], "{kind}");
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn every_order_ends_with_the_same_backups() {
+        for kind in KINDS {
+            for on_update in ["Never", "Inject"] {
+                let settings = json!({"onUpdate": on_update, "allowRestart": true});
+                let expected = Simulation::new(kind, &settings).outcome(&STEPS[..3]);
+                assert_ne!(expected, manifest(kind)["spec"], "{kind}");
+                for order in orders(&STEPS) {
+                    let position = |step| order.iter().position(|found| *found == step);
+                    let is_older = position(Step::Write) < position(Step::ApplyDefaults);
+                    let is_left = is_older && (on_update == "Never" || kind == "PostgresCluster");
+                    let expected = if is_left { &manifest(kind)["spec"] } else { &expected };
+                    let found = Simulation::new(kind, &settings).outcome(&order);
+                    assert_eq!(&found, expected, "{kind}, {on_update}: {order:?}");
+                }
+            }
+        }
     }
 }

@@ -193,33 +193,6 @@ fn every_suggestion_would_be_allowed() {
     assert!(suggestions > 100, "only {suggestions} suggestions");
 }
 
-#[test]
-fn denial_has_a_suggestion_if_a_smaller_number_is_allowed() {
-    let mut with_suggestion = 0;
-    let mut without_suggestion = 0;
-    for (index, object, verdict) in denials() {
-        let reasons: BTreeSet<Reason> = verdict.violations.iter().map(|it| it.reason).collect();
-        let numeric = reasons.iter().all(|reason| NUMERIC_REASONS.contains(reason));
-        if !numeric || verdict.suggestion.is_some() {
-            with_suggestion += usize::from(numeric);
-            continue;
-        }
-        without_suggestion += 1;
-        let allowed = smaller_variants(&object).into_iter().find(|it| fixtures()[index].allows(it));
-        let shown = allowed.map(|it| it.value().to_string());
-        assert_eq!(
-            shown,
-            None,
-            "this object is allowed, but the denial has no suggestion:\n{}",
-            verdict.explain()
-        );
-    }
-    assert!(
-        with_suggestion > 100 && without_suggestion > 10,
-        "{with_suggestion} with a suggestion, {without_suggestion} without"
-    );
-}
-
 /// Returns variants of the object with every smaller pod count, on either side and on both, and
 /// with every shorter duration.
 fn smaller_variants(object: &Object) -> Vec<Object> {
@@ -396,4 +369,36 @@ fn suggestion_reduces_several_targets_together() {
         value: json!("1"),
     });
     assert_eq!(verdict.suggestion.unwrap().changes, expected);
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn denial_has_a_suggestion_if_a_smaller_number_is_allowed() {
+        let mut with_suggestion = 0;
+        let mut without_suggestion = 0;
+        for (index, object, verdict) in denials() {
+            let reasons: BTreeSet<Reason> = verdict.violations.iter().map(|it| it.reason).collect();
+            let numeric = reasons.iter().all(|reason| NUMERIC_REASONS.contains(reason));
+            if !numeric || verdict.suggestion.is_some() {
+                with_suggestion += usize::from(numeric);
+                continue;
+            }
+            without_suggestion += 1;
+            let allowed =
+                smaller_variants(&object).into_iter().find(|it| fixtures()[index].allows(it));
+            let shown = allowed.map(|it| it.value().to_string());
+            assert_eq!(
+                shown,
+                None,
+                "this object is allowed, but the denial has no suggestion:\n{}",
+                verdict.explain()
+            );
+        }
+        assert!(
+            with_suggestion > 100 && without_suggestion > 10,
+            "{with_suggestion} with a suggestion, {without_suggestion} without"
+        );
+    }
 }

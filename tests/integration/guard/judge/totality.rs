@@ -32,33 +32,6 @@ fn requests() -> Vec<Request> {
 }
 
 #[test]
-fn malformed_object_gets_a_deterministic_verdict() {
-    let inventory = world();
-    let policies = policies("strict");
-    let mut denied = 0;
-    for request in requests() {
-        let Some(object) = &request.object else {
-            continue;
-        };
-        let mut paths = Vec::new();
-        collect_paths(object.value(), "", &mut paths);
-        for path in paths.iter().filter(|path| path.starts_with("/spec")) {
-            for oddity in odd_values() {
-                let mut value = object.value().clone();
-                *value.pointer_mut(path).unwrap() = oddity;
-                let request = Request::create(Object::new(value).unwrap(), User::default());
-                let verdict = judge(&inventory, &policies, &request, now());
-                let again = judge(&inventory, &policies, &request, now());
-                assert_eq!(verdict, again, "{path}");
-                assert!(!verdict.explain().is_empty());
-                denied += usize::from(verdict.decision == Decision::Deny);
-            }
-        }
-    }
-    assert!(denied > 10_000, "{denied}");
-}
-
-#[test]
 fn request_without_an_object_passes() {
     let inventory = world();
     let policies = policies("baseline");
@@ -87,5 +60,36 @@ fn malformed_status_gets_a_verdict() {
             let verdict = judge(&inventory, &policies, &request, now());
             assert!(!verdict.explain().is_empty());
         }
+    }
+}
+
+mod long {
+    use super::*;
+
+    #[test]
+    fn malformed_object_gets_a_deterministic_verdict() {
+        let inventory = world();
+        let policies = policies("strict");
+        let mut denied = 0;
+        for request in requests() {
+            let Some(object) = &request.object else {
+                continue;
+            };
+            let mut paths = Vec::new();
+            collect_paths(object.value(), "", &mut paths);
+            for path in paths.iter().filter(|path| path.starts_with("/spec")) {
+                for oddity in odd_values() {
+                    let mut value = object.value().clone();
+                    *value.pointer_mut(path).unwrap() = oddity;
+                    let request = Request::create(Object::new(value).unwrap(), User::default());
+                    let verdict = judge(&inventory, &policies, &request, now());
+                    let again = judge(&inventory, &policies, &request, now());
+                    assert_eq!(verdict, again, "{path}");
+                    assert!(!verdict.explain().is_empty());
+                    denied += usize::from(verdict.decision == Decision::Deny);
+                }
+            }
+        }
+        assert!(denied > 10_000, "{denied}");
     }
 }
