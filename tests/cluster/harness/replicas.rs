@@ -175,10 +175,7 @@ impl TestCluster {
         });
         let file = self.write_file("narrow-baseline.json", &policy.to_string());
         let file = file.to_str().expect("the path should be UTF-8");
-        if self.kubectl(&["get", "--filename", file]).run_once().code != Some(0) {
-            // A test applies its own `baseline` on the server's side too, and only then replaces these fields.
-            self.kubectl(&["apply", "--server-side", "--filename", file]).run_once();
-        }
+        self.kubectl(&["create", "--save-config", "--filename", file]).run_once();
     }
 
     /// Deletes the certificate Secret and the Lease that a leader leaves behind.
