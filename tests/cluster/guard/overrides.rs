@@ -146,10 +146,18 @@ fn check_stuck_sidecar(fixture: &Fixture<'_>) {
         status.contains("--grace-period=30") && status.contains("--delete-pod recent/stuck"),
         "{status}"
     );
-    expect_output(fixture, repair, "a user with the role edit can run: kubectl delete");
+    expect_output(
+        fixture,
+        repair,
+        "a user with the role edit can delete it with kubectl; `firebreak status",
+    );
     let binding = "create rolebinding injections --clusterrole=firebreak-injections --serviceaccount=firebreak:firebreak";
     assert_eq!(fixture.send("ann", NAMESPACE, binding).code, Some(0));
-    expect_output(fixture, "stop --delete-pod recent/etcd-1", "deletes only the pod that");
+    expect_output(
+        fixture,
+        "stop --delete-pod recent/etcd-1",
+        "deletes only a pod that chaos has left down",
+    );
     expect_output(fixture, repair, "has deleted");
     assert!(fixture.send("ann", NAMESPACE, "get pod/stuck").stderr.contains("NotFound"));
 }

@@ -83,6 +83,8 @@ pub(crate) fn both_check_the_spec_but_only_firebreak_checks_the_impact(cluster: 
     }
     drop(peer);
     let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
+    // The harness has stored a narrow one, whose fields would stay beside the applied ones.
+    cluster.kubectl(&["delete", "blastradiuspolicy", "baseline"]).succeeds();
     let _policies = Applied::new(cluster, BUILT_IN_POLICIES);
     guarded.wait_synced();
     for (object, _, denied) in &rows {

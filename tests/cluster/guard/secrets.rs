@@ -10,6 +10,7 @@ use crate::support::runbook::run_shell;
 use crate::support::sandbox::ensure;
 
 const POLICY: &str = include_str!("../../../manifests/guard-secrets.yaml");
+const RIGHT_TO_KEEP_VOLUMES: &str = include_str!("../../../manifests/volumes.yaml");
 const COLLECTOR: &str = "system:serviceaccount:kube-system:generic-garbage-collector";
 const OPERATOR: &str = "system:serviceaccount:operators:pgo";
 const FLUX: &str = "system:serviceaccount:flux-system:kustomize-controller";
@@ -116,20 +117,30 @@ pub(crate) fn key_of_a_database_stays_until_its_loss_is_confirmed(cluster: &Test
 pub(crate) fn saving_secrets_goes_on_past_one_that_a_prune_has_taken(cluster: &TestCluster) {
     cluster.with_temporary_cluster(|cluster| {
         let fixture = Fixture::start(cluster);
+        cluster.apply(RIGHT_TO_KEEP_VOLUMES);
         fixture.add_database("shop", "recent");
         fixture.require(&json!({"require": "Confirmation", "keepVolumes": true}));
-        let add_secret = |name| fixture.create("shop", "v1", "Secret", name, json!({"stringData": {"key": "hunter2"}}));
+        let add_secret = |name| {
+            fixture.create("shop", "v1", "Secret", name, json!({"stringData": {"key": "hunter2"}}))
+        };
         add_secret("orders-app");
 
-        let save = within(Duration::from_mins(1), "the denial says how to save the Secrets", || {
-            let denial = fixture.expect("ann", "shop", "delete clusters.postgresql.cnpg.io/orders", false);
-            let line = denial.lines().find(|line| line.contains(".saved.json")).map(str::to_owned);
-            line.ok_or(denial)
-        });
-        let directory = cluster.write_file("empty", "");
-        let directory = directory.parent().unwrap().display();
+        let save =
+            within(Duration::from_mins(1), "the denial says how to save the Secrets", || {
+                let denial = fixture.expect(
+                    "ann",
+                    "shop",
+                    "delete clusters.postgresql.cnpg.io/orders",
+                    false,
+                );
+                let line =
+                    denial.lines().find(|line| line.contains(".saved.json")).map(str::to_owned);
+                line.ok_or(denial)
+            });
+        let directory = cluster.dir().display();
         let saved_names = || {
-            let list = "kubectl create --dry-run=client --output=name --filename shop.orders.*.saved.json";
+            let list =
+                "kubectl create --dry-run=client --output=name --filename shop.orders.*.saved.json";
             run_shell(cluster, &format!("cd {directory} && {{ {save}; }} 2>&1 && {list}")).unwrap()
         };
 

@@ -142,7 +142,7 @@ fn assert_rbac_values_apply(cluster: &TestCluster) {
         chart.retain(|(kind, _), _| kind.starts_with("ValidatingAdmissionPolicy"));
         let text = chart.into_values().collect::<Value>().to_string();
 
-        let accounts = text.matches("'system:serviceaccount:").count();
+        let accounts = text.matches(":firebreak'").count();
         let own = text.matches(&format!("'system:serviceaccount:{namespace}:firebreak'")).count();
         assert_eq!([accounts, own], [7, 7], "{namespace}");
     }

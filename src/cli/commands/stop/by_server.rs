@@ -68,7 +68,12 @@ pub(in crate::cli::commands) async fn delete_pod(
             .text(destination)
         )?,
         Err(cause) => print_diagnostic(
-            &advice![format!("pod {pod} was not deleted: "), cause].text(destination),
+            &advice![format!("pod {pod} was not deleted: "), cause]
+                .and(advice![
+                    command!("firebreak status"),
+                    " names the pods that are still down, with their commands"
+                ])
+                .text(destination),
         ),
     }
     Ok(Outcome::from_counts(usize::from(result.is_err()), 0))
