@@ -19,6 +19,7 @@ use crate::base::advice::{Command, command};
 use crate::base::object::Object;
 use crate::model::assessment::{Archive, Assessment};
 use crate::model::inventory::{Group, Inventory};
+use crate::operators::Undelete;
 
 /// What a restore is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -285,6 +286,13 @@ impl Plan {
                 self.backup_object.clone().map(Target::Backup).or(backup_end.map(Target::Time))
             }
         }
+    }
+
+    /// Returns the backup to start once a new database is ready, if it has no schedule to start one. Its archive is empty.
+    pub(crate) fn single_backup(&self) -> Option<Object> {
+        let backup =
+            Undelete::backup_to_start(self.manifests.objects.first()?, &self.companions, &self.id)?;
+        Object::new(backup).ok()
     }
 
     /// Returns the instance of a plan for a copy.

@@ -40,7 +40,7 @@ pub(super) fn restored_spec(spec: &Value, name: &str) -> Option<Value> {
 }
 
 /// Returns the settings that name the archive of a Cluster, and their place in its spec.
-fn archive_of(spec: &Value) -> Option<(String, &Value)> {
+pub(super) fn archive_of(spec: &Value) -> Option<(String, &Value)> {
     let plugin = items(&spec["plugins"]).position(|plugin| {
         plugin["enabled"] != false && plugin["parameters"]["barmanObjectName"].is_string()
     });

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::recovery::{server_name, with_new_archive};
+use super::recovery::{archive_of, server_name, with_new_archive};
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
 use crate::operators::{CompanionKinds, Restart, StartRule, Undelete};
@@ -18,6 +18,7 @@ pub(super) const UNDELETE: Undelete = Undelete {
         database: "/spec/cluster/name",
         schedule: "ScheduledBackup",
         first_backup,
+        single_backup,
     }),
     claim_metadata: Some(claim_metadata),
     primary_labels: &[("cnpg.io/instanceRole", "primary"), ("role", "primary")],
@@ -87,6 +88,23 @@ fn first_backup(schedule: &Object, uid: &str) -> Option<Value> {
         "metadata": {"name": format!("{}-after-{uid:.8}", reference.name).trim_end_matches('-'), "namespace": reference.namespace},
         "spec": pick(&schedule.value()["spec"], &["cluster", "method", "pluginConfiguration", "target"]),
     }))
+}
+
+fn single_backup(cluster: &Object, uid: &str) -> Option<Value> {
+    let reference = cluster.reference();
+    let (pointer, _) = archive_of(&cluster.value()["spec"])?;
+
+    let mut spec = json!({"cluster": {"name": reference.name}, "method": "barmanObjectStore"});
+    if let Some(plugin) = pointer.strip_suffix("/parameters") {
+        spec["method"] = "plugin".into();
+        spec["pluginConfiguration"] = pick(cluster.value()["spec"].pointer(plugin)?, &["name"]);
+    }
+
+    let name = format!("{}-after-{uid:.8}", reference.name);
+    let metadata = json!({"name": name.trim_end_matches('-'), "namespace": reference.namespace});
+    Some(
+        json!({"apiVersion": cluster.value()["apiVersion"], "kind": "Backup", "metadata": metadata, "spec": spec}),
+    )
 }
 
 fn after_restore(cluster: &Object) -> String {

@@ -52,6 +52,8 @@ pub(crate) struct CompanionKinds {
     /// Takes a stored schedule and the UID of the deleted database. Returns the backup to start now, if
     /// the schedule would not start one.
     pub(crate) first_backup: fn(&Object, &str) -> Option<Value>,
+    /// Takes a database without a schedule, and a UID for the name. Returns one backup of it, if it has a store.
+    pub(crate) single_backup: fn(&Object, &str) -> Option<Value>,
 }
 
 /// The way to start without standbys, where an empty one could win the election.
@@ -63,6 +65,19 @@ pub(crate) struct PrimaryFirst {
 }
 
 impl Undelete {
+    /// Returns the backup to start for a database that has just been created with these other objects, unless one of those
+    /// or its operator will start one.
+    pub(crate) fn backup_to_start(
+        resource: &Object,
+        others: &[Object],
+        uid: &str,
+    ) -> Option<Value> {
+        if others.iter().any(CompanionKinds::is_schedule) {
+            return None;
+        }
+        (Self::of_resource(resource)?.companions.as_ref()?.single_backup)(resource, uid)
+    }
+
     pub(crate) fn all() -> impl Iterator<Item = &'static Self> {
         DatabaseOperator::all().filter_map(|operator| operator.undelete.as_ref())
     }

@@ -161,12 +161,19 @@ pub(crate) fn plan(facts: &Facts) -> Plan {
         own_definitions: String::new(),
         reader: format!("{SETTINGS}BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY;\n"),
     };
+
+    // What depends on a dropped table was dropped with it, as a view is, and so was a view on that view.
+    let mut dropped = BTreeSet::new();
     for entry in &catalogs.entries {
         let Some(object) = catalogs.missing(entry.address) else { continue };
         let is_part = parts.contains(&entry.address);
+        if is_part || entry.dependencies.iter().any(|id| dropped.contains(id)) {
+            dropped.insert(entry.id);
+        }
+
         if selected.contains(&entry.id) {
             plan.add_object(object, is_part);
-        } else if is_part || depends_on_table(entry, &selected, &parts, &catalogs) {
+        } else if dropped.contains(&entry.id) {
             plan.left_out.push(object.describe());
         }
     }
@@ -176,19 +183,6 @@ pub(crate) fn plan(facts: &Facts) -> Plan {
     }
     plan.reader.push_str("\\q\n");
     plan
-}
-
-/// Whether an entry was dropped together with a table that comes back, as a view or the foreign key of another table is.
-fn depends_on_table(
-    entry: &Entry,
-    selected: &BTreeSet<u32>,
-    parts: &BTreeSet<Address>,
-    catalogs: &Catalogs<'_>,
-) -> bool {
-    let mut restored = entry.dependencies.iter().filter(|id| selected.contains(id));
-    restored.any(|id| {
-        catalogs.entries.iter().any(|other| other.id == *id && parts.contains(&other.address))
-    })
 }
 
 /// Decides where each table goes. Also returns the parts of those that come back as they were.

@@ -11,6 +11,9 @@ use crate::model::assessment::{Start, split_ordinal};
 use crate::model::inventory::{EngineFacts, Need};
 use crate::operators::{DatabaseOperator, Undelete};
 
+/// An operator's own CA goes with the database.
+const NEW_AUTHORITY: &str = "If clients verify its certificate with a copy of the operator's CA, give them the present one, which may be new.";
+
 /// A release whose `helm uninstall` was denied cannot be installed or upgraded, but its history still has its Secrets.
 fn rollback_step(plan: &Plan<'_>) -> Option<Advice> {
     let Starter::Helm(release) = &plan.starter else { return None };
@@ -33,7 +36,9 @@ fn closing_steps(plan: &Plan<'_>, name: &str) -> Vec<Advice> {
         advice![
             "Check your data, and that ",
             command!("firebreak backups {}", name),
-            " shows a new backup."
+            " shows a new backup. ",
+            command!("firebreak risks {}", name),
+            " names what it still lacks, such as a schedule or a pooler that works."
         ]
     } else {
         advice![
@@ -70,6 +75,9 @@ impl Planner<'_> {
 
         let heading = if matches!(plan.starter, Starter::Firebreak | Starter::AlreadyCreated) {
             steps.extend(self.client_step(plan));
+            if plan.resource().and_then(Undelete::of_resource).is_some() {
+                steps.push(NEW_AUTHORITY.into());
+            }
             if let Some(resource) = plan.resource().filter(|_| plan.source == Source::Backup)
                 && let Some(undelete) = Undelete::of_resource(resource)
             {

@@ -48,7 +48,7 @@ impl Plan<'_> {
         {
             lines.push(format!("  start {member} first, and let the other members copy it"));
         }
-        if self.objects.iter().any(CompanionKinds::is_schedule) {
+        if self.objects.iter().any(CompanionKinds::is_schedule) || self.single_backup().is_some() {
             lines.push("  start a new backup".to_owned());
         }
         if self.spare > 0 {

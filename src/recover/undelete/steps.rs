@@ -166,7 +166,13 @@ impl Plan<'_> {
             self.objects.iter().partition(|object| CompanionKinds::is_schedule(object));
         steps.extend(self.start_steps(&others));
         steps.extend(schedules.into_iter().cloned().map(Step::ResumeBackups));
+        steps.extend(self.single_backup().map(Step::Create));
         steps
+    }
+
+    /// Returns the backup of a database that has no schedule to start one.
+    pub(super) fn single_backup(&self) -> Option<Value> {
+        Undelete::backup_to_start(self.resource()?, &self.objects, &self.record.uid)
     }
 
     fn claim_steps(&self) -> Vec<Step> {

@@ -3,6 +3,7 @@ kind: Cluster
 metadata: {name: source}
 spec:
   instances: 1
+  inheritedMetadata: {labels: {app: orders-db}}
   storage: {size: 1Gi}
   postgresql:
     enableAlterSystem: true

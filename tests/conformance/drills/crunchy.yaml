@@ -3,6 +3,7 @@ kind: PostgresCluster
 metadata: {name: source}
 spec:
   postgresVersion: 15
+  metadata: {labels: {app: orders-db}}
   config:
     parameters: {shared_preload_libraries: pg_cron, cron.database_name: source, cron.use_background_workers: "on"}
   instances:

@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from conformance.cluster import S3, Cluster
+from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
 from conformance.drills import storage
 from conformance.drills.drill import LEFTOVER_KINDS
 from conformance.drills.source import OPERATORS, ROWS, Source
@@ -33,7 +33,8 @@ CREATE TABLE events_a PARTITION OF events FOR VALUES FROM (0) TO (500);
 CREATE TABLE events_b PARTITION OF events FOR VALUES FROM (500) TO (5000);
 INSERT INTO events (note) SELECT md5(n::text) FROM generate_series(1, 1000) AS n
 """
-EVENTS = "SELECT tableoid::regclass, *, (SELECT last_value FROM events_id_seq) FROM events ORDER BY id"
+# PostgreSQL logs a sequence some values ahead, so a restore may skip those.
+EVENTS = "SELECT tableoid::regclass, *, (SELECT last_value >= id FROM events_id_seq) FROM events ORDER BY id"
 
 
 class Original(Source):
@@ -46,21 +47,11 @@ class Original(Source):
 
     def add_own_service(self) -> str:
         """Creates a Service that selects the primary by its role and by a label of the team's. Returns its name."""
-        labels = {"labels": {"app": "orders-db"}}
-        if self.operator.backup:
-            spec, role = {"inheritedMetadata": labels}, {"cnpg.io/instanceRole": "primary"}
-        else:
-            spec, role = {"metadata": labels}, {"postgres-operator.crunchydata.com/role": "master"}
-        self.namespace.patch(f"{self.operator.resource}/source", {"spec": spec})
-
-        service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db"}}
-        ports = {"selector": labels["labels"] | role, "ports": [{"port": 5432}]}
-        self.namespace.kubectl("create", "--filename=-", stdin=json.dumps(service | {"spec": ports}))
-
-        def has_label() -> bool:
-            return "app" in self.server("source")["metadata"].get("labels", {}) and self.sql("SELECT 1") == "1"
-
-        until("the primary to have the label", has_label, timeout=180, interval=2)
+        is_cnpg = self.operator.tool == CLOUDNATIVE_PG
+        role = {"cnpg.io/instanceRole": "primary"} if is_cnpg else {"postgres-operator.crunchydata.com/role": "master"}
+        spec = {"selector": {"app": "orders-db"} | role, "ports": [{"port": 5432}]}
+        service = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "db"}, "spec": spec}
+        self.namespace.kubectl("create", "--filename=-", stdin=json.dumps(service))
         return "db"
 
     def start_client(self) -> None:
@@ -211,10 +202,6 @@ def test_printed_new_database_is_guarded_and_backed_up(original: Original, shell
     denial = shell.run(f"kubectl delete --dry-run=server {original.operator.resource} -n {new.replace('/', ' ')}", 1)
     assert "DeletionUnconfirmed" in denial
     assert "no copy" in shell.run(f"firebreak restore {new} --discard", exit_code=2)
-    if original.operator.backup:
-        spec = {"cluster": {"name": "source-restored"}, **original.operator.backup}
-        backup = {"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup", "metadata": {"name": "new"}, "spec": spec}
-        original.namespace.kubectl("create", "--filename=-", stdin=json.dumps(backup))
     until("its first backup", lambda: "A recent backup" in shell.run(f"firebreak restore {new}"), 300, interval=5)
     assert "Passed (Restored)" in shell.run(f"firebreak restore {new} --drill")
     original.assert_no_copy()

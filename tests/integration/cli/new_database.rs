@@ -128,3 +128,18 @@ async fn step_after_latest_names_the_time_of_the_last_transaction_in_the_copy() 
     let output = cluster.run_line("restore shop/db --to=latest --yes");
     assert_output(&output, 0, &["--to 2026-11-22T08:15:30.123456Z --new-database"]);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn it_gets_a_backup_if_the_original_has_no_schedule() {
+    let cluster =
+        start(cnpg().into_iter().filter(|object| object["kind"] != "ScheduledBackup")).await;
+    cluster.after_write(start_restored);
+
+    assert_output(
+        &cluster.run_line(&format!("{TO} --new-database=next --yes")),
+        0,
+        &["no schedule either"],
+    );
+    let spec = json!({"cluster": {"name": "next"}, "method": "barmanObjectStore"});
+    assert_eq!(cluster.find("/backups/next-after-")["spec"], spec);
+}

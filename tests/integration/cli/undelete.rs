@@ -160,6 +160,28 @@ async fn schedule_that_outlived_its_cluster_gets_a_new_backup() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn cluster_without_a_schedule_gets_a_new_backup_too() {
+    let name = "barman-cloud.cloudnative-pg.io";
+    let plugin =
+        json!({"name": name, "isWALArchiver": true, "parameters": {"barmanObjectName": "store"}});
+    let resource = named(
+        "postgresql.cnpg.io/v1",
+        "Cluster",
+        "db",
+        &json!({"instances": 1, "plugins": [plugin]}),
+    );
+    let cluster = start(deleted("postgresql", &[&resource], &["db-1"])).await;
+
+    assert_output(
+        &cluster.run_line("undelete shop/db --yes"),
+        0,
+        &["start a new backup", "the operator's CA"],
+    );
+    let spec = json!({"cluster": {"name": "db"}, "method": "plugin", "pluginConfiguration": {"name": name}});
+    assert_eq!(cluster.find("/backups/db-after-first")["spec"], spec);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn earlier_backup_does_not_count_for_a_cluster_that_gets_a_new_backup_path() {
     let injected = json!({"added": ["/spec/plugins"], "stamp": "20261121-1a2b3c4d"});
     let mut resource = named("postgresql.cnpg.io/v1", "Cluster", "db", &json!({"instances": 1}));

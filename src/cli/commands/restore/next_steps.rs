@@ -233,20 +233,23 @@ impl Restorer<'_, '_> {
     ) -> anyhow::Result<Vec<String>> {
         let (namespace, name) = (self.namespace, &plan.name);
         // The original may have got more of them since an earlier run.
-        for companion in &plan.companions {
-            let created = self.create(companion).await;
-            created
-                .map_err(|error| anyhow!("failed to create {}: {error}", companion.reference()))?;
+        let mut objects = plan.companions.clone();
+        objects.extend(plan.single_backup());
+        for object in &objects {
+            let created = self.create(object).await;
+            created.map_err(|error| anyhow!("failed to create {}: {error}", object.reference()))?;
         }
 
-        let clients = format!(
-            "Point the clients at the Services and Secrets whose names start with {name}. Its passwords are new, unless its manifest names a Secret."
-        );
-        let backups = advice![
+        let checks = advice![
             "Check that ",
             command!("firebreak backups {}/{}", namespace, name),
-            " shows a backup and a schedule."
+            " shows a backup. ",
+            command!("firebreak risks {}/{}", namespace, name),
+            " names what it still lacks, such as a schedule or a pooler that works."
         ];
+        let clients = format!(
+            "Point the clients at the Services and Secrets whose names start with {name}. Its passwords and its CA may be new, unless its manifest names their Secrets."
+        );
         let save = self
             .options_for(&plan.target)
             .arg("--dry-run")
@@ -257,7 +260,7 @@ impl Restorer<'_, '_> {
             original.name(),
             self.command(original.name(), &save)
         );
-        Ok(vec![clients, backups.text(&self.session.destination), manifests])
+        Ok(vec![checks.text(&self.session.destination), clients, manifests])
     }
 
     /// Discards a copy that has failed, and returns the lines that say why.

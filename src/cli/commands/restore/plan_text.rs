@@ -80,6 +80,9 @@ impl Restorer<'_, '_> {
                 "It has the members and settings of the original, and archives to a new path."
                     .to_owned(),
             );
+            if plan.single_backup().is_some() {
+                lines.push("The original has no schedule of backups, so it gets one backup, and no schedule either.".to_owned());
+            }
             lines.extend(plan.differences.iter().cloned());
             lines.push(
                 "Its subscriptions and scheduled jobs run, so stop those of the original first."

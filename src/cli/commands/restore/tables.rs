@@ -8,7 +8,7 @@ use super::Restorer;
 use super::follow::{Restored, server_in};
 use super::original::Original;
 use super::server::{Engine, Feed, Output, Server};
-use crate::base::advice::command;
+use crate::base::advice::{Advice, command};
 use crate::cli::inputs::session::Stop;
 use crate::recover::dumps::RESTORED_DATABASE;
 use crate::recover::plan::Plan;
@@ -31,6 +31,8 @@ struct Loaded {
     output: Output,
     /// Whether the tables are in the original, even if a later statement has failed.
     is_committed: bool,
+    /// Says where the definitions are of what was dropped with the tables, and has not come back.
+    lacking: Option<Advice>,
 }
 
 fn describe(placements: &[Placement], database: &str) -> Vec<String> {
@@ -56,7 +58,8 @@ fn describe_postgres(
         lines.push(format!("  the {object}, which is gone too"));
     }
     for object in &plan.left_out {
-        lines.push(format!("Not brought back, because it involves another table: the {object}"));
+        lines
+            .push(format!("Not brought back, because it is no part of these tables: the {object}"));
     }
     for name in publications {
         lines.push(format!(
@@ -146,6 +149,25 @@ impl Restorer<'_, '_> {
         Ok(!self.args.dry_run)
     }
 
+    /// Returns what `pg_restore` prints of these entries for one section.
+    async fn section(
+        &self,
+        sides: &Sides<'_>,
+        name: &str,
+        entries: &[u32],
+    ) -> anyhow::Result<String> {
+        if entries.is_empty() {
+            return Ok(String::new());
+        }
+
+        let ids: Vec<String> = entries.iter().map(|id| format!("{id};\n")).collect();
+        let arguments = ["-c", catalog::SECTION_SCRIPT, name, &ids.len().to_string()];
+        let command = sides.copy.program_in(&sides.copy_database, "sh", &arguments);
+        let text = self.output(sides.copy, command, &ids.concat()).await?;
+        ensure!(postgres::is_whole(&text), "pg_restore has printed only a part of the definitions");
+        Ok(text)
+    }
+
     async fn load_postgres(&self, sides: &Sides<'_>) -> anyhow::Result<Option<Loaded>> {
         let Sides { copy, copy_database, primary, database, .. } = sides;
         ensure!(
@@ -153,13 +175,11 @@ impl Restorer<'_, '_> {
             "the original has no database {database:?}; create it, or choose another with --database"
         );
 
-        let script = |text: &str, arguments: &[&str]| {
-            copy.program_in(copy_database, "sh", &[&["-c", text], arguments].concat())
-        };
+        let list_contents = copy.program_in(copy_database, "sh", &["-c", catalog::CONTENTS_SCRIPT]);
         let (all, in_copy, contents, in_original, publications) = tokio::try_join!(
             self.rows::<Table>(copy, copy_database, catalog::TABLES),
             self.rows(copy, copy_database, catalog::CATALOG),
-            self.output(copy, script(catalog::CONTENTS_SCRIPT, &[]), ""),
+            self.output(copy, list_contents, ""),
             self.rows(primary, database, catalog::CATALOG),
             self.rows::<String>(primary, database, catalog::PUBLICATIONS),
         )?;
@@ -178,19 +198,7 @@ impl Restorer<'_, '_> {
             return Ok(None);
         }
 
-        let section = async |name: &str, entries: &[u32]| {
-            let ids: Vec<String> = entries.iter().map(|id| format!("{id};\n")).collect();
-            if ids.is_empty() {
-                return Ok(String::new());
-            }
-            let command = script(catalog::SECTION_SCRIPT, &[name, &ids.len().to_string()]);
-            let text = self.output(copy, command, &ids.concat()).await?;
-            ensure!(
-                postgres::is_whole(&text),
-                "pg_restore has printed only a part of the definitions"
-            );
-            Ok(text)
-        };
+        let section = |name, entries| self.section(sides, name, entries);
         // Attaching a partition also attaches its indexes, so the second section of those entries is not needed.
         let (pre_data, post_data, attachments) = tokio::try_join!(
             section("pre-data", &plan.entries),
@@ -204,10 +212,21 @@ impl Restorer<'_, '_> {
         let output = self
             .transfer(copy, &[feed], primary, primary.client(database, &[]), [&before, &after])
             .await?;
+        let lacking = (!plan.left_out.is_empty()).then(|| {
+            let dump = copy.program_in(copy_database, "pg_dump", &["--schema-only"]);
+            Advice::run(
+                format!(
+                    "The original still lacks: {}. This prints all definitions in the copy:",
+                    plan.left_out.join(", ")
+                ),
+                self.exec_command(copy, None, dump),
+            )
+        });
         Ok(Some(Loaded {
             placements: plan.placements,
             is_committed: output.failure.is_none(),
             output,
+            lacking,
         }))
     }
 
@@ -271,7 +290,12 @@ impl Restorer<'_, '_> {
             .transfer(copy, &feeds, primary, command, [&plan.before_rows.concat(), &after])
             .await?;
         let is_committed = output.stdout.lines().any(|line| line == mysql::RENAMED_MARK);
-        Ok(Some(Loaded { placements: plan.placements.clone(), is_committed, output }))
+        Ok(Some(Loaded {
+            placements: plan.placements.clone(),
+            is_committed,
+            output,
+            lacking: None,
+        }))
     }
 
     async fn load(&self, original: &Original<'_>, copy: &Server) -> anyhow::Result<Option<Loaded>> {
@@ -334,6 +358,7 @@ impl Restorer<'_, '_> {
         }
         match (loaded.output.failure, loaded.is_committed) {
             (None, true) => {
+                lines.extend(loaded.lacking.map(|advice| self.session.text(&advice)));
                 return self.session.say(&format!("\n{}\n{copy_stays}", lines.join("\n")));
             }
             (Some(cause), true) => {

@@ -223,3 +223,19 @@ async fn database_is_the_applications_unless_the_user_names_another() {
     assert_output(&named, 0, &["3 of the 3 rows"]);
     assert_eq!(has_table(), [true, false, true]);
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn all_that_was_dropped_with_a_table_and_stays_missing_is_named() {
+    let mut stage = Stage::start(Engine::PostgreSQL, "cascade", POSTGRES_DUMP).await;
+    let views = "CREATE VIEW names AS TABLE customers; CREATE VIEW short_names AS TABLE names";
+    stage.in_original("shop", &format!("{POSTGRES_SCHEMA} {views}"));
+    stage.take_and_load(POSTGRES_DUMP);
+    stage.in_original("shop", "DROP TABLE customers CASCADE");
+
+    let output = stage.bring_back(&["customers"]);
+    assert_output(&output, 0, &["3 of the 3 rows", "pg_dump --schema-only"]);
+    let lacking = output.out.lines().find(|line| line.starts_with("The original still lacks"));
+    for object in ["view public.names", "view public.short_names", "orders_customer_fkey"] {
+        assert!(lacking.unwrap().contains(object), "{}", output.out);
+    }
+}
