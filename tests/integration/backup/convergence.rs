@@ -145,21 +145,26 @@ fn replacement_gets_its_backups_back_while_nothing_can_be_looked_up() {
 mod long {
     use super::*;
 
+    fn try_every_order(kind: &'static str, on_update: &str) {
+        let settings = json!({"onUpdate": on_update, "allowRestart": true});
+        let expected = Simulation::new(kind, &settings).outcome(&STEPS[..3]);
+        assert_ne!(expected, manifest(kind)["spec"], "{kind}");
+
+        for order in orders(&STEPS) {
+            let position = |step| order.iter().position(|found| *found == step);
+            let is_older = position(Step::Write) < position(Step::ApplyDefaults);
+            let is_left = is_older && (on_update == "Never" || kind == "PostgresCluster");
+            let expected = if is_left { &manifest(kind)["spec"] } else { &expected };
+            let found = Simulation::new(kind, &settings).outcome(&order);
+            assert_eq!(&found, expected, "{kind}, {on_update}: {order:?}");
+        }
+    }
+
     #[test]
     fn every_order_ends_with_the_same_backups() {
         for kind in KINDS {
             for on_update in ["Never", "Inject"] {
-                let settings = json!({"onUpdate": on_update, "allowRestart": true});
-                let expected = Simulation::new(kind, &settings).outcome(&STEPS[..3]);
-                assert_ne!(expected, manifest(kind)["spec"], "{kind}");
-                for order in orders(&STEPS) {
-                    let position = |step| order.iter().position(|found| *found == step);
-                    let is_older = position(Step::Write) < position(Step::ApplyDefaults);
-                    let is_left = is_older && (on_update == "Never" || kind == "PostgresCluster");
-                    let expected = if is_left { &manifest(kind)["spec"] } else { &expected };
-                    let found = Simulation::new(kind, &settings).outcome(&order);
-                    assert_eq!(&found, expected, "{kind}, {on_update}: {order:?}");
-                }
+                try_every_order(kind, on_update);
             }
         }
     }

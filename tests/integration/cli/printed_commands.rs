@@ -88,7 +88,7 @@ impl Clusters {
                 {"name": "current", "context": {"cluster": "current"}},
                 {"name": MEANT, "context": {"cluster": "meant"}}]});
         let examples = examples::examples().unwrap().into_iter();
-        let requests = yaml_stream(&Vec::from_iter(examples.map(|example| example.review)));
+        let requests = yaml_stream(&examples.map(|example| example.review).collect::<Vec<_>>());
         let dir =
             TempDir::with(&[("kubeconfig", &config.to_string()), ("requests.yaml", &requests)]);
         Self { current, meant, dir }

@@ -7,7 +7,7 @@ use std::process::{Command, Stdio};
 use std::thread;
 
 use axum::body::Body;
-use futures::{SinkExt as _, StreamExt as _};
+use futures::{SinkExt as _, Stream, StreamExt as _};
 use http::{Response, StatusCode};
 use hyper::upgrade::OnUpgrade;
 use hyper_util::rt::TokioIo;
@@ -41,19 +41,10 @@ impl FakeApi {
         tokio::spawn(async move {
             let connection = TokioIo::new(upgrade.await.unwrap());
             let socket = WebSocketStream::from_raw_socket(connection, Role::Server, None).await;
-            let (mut sink, mut stream) = socket.split();
+            let (mut sink, stream) = socket.split();
             let (input, mut output) = start(command, has_input);
 
-            tokio::spawn(async move {
-                while let Some(Ok(message)) = stream.next().await {
-                    if let Message::Binary(bytes) = message
-                        && let [STDIN, data @ ..] = &bytes[..]
-                    {
-                        // A process that has ended takes no more.
-                        drop(input.send(data.to_vec()).await);
-                    }
-                }
-            });
+            tokio::spawn(receive_input(stream, input));
             while let Some(message) = output.recv().await {
                 drop(sink.send(Message::binary(message)).await);
             }
@@ -86,6 +77,20 @@ impl FakeApi {
             command.env(variable["name"].as_str().unwrap(), variable["value"].as_str().unwrap());
         }
         command
+    }
+}
+
+async fn receive_input<E>(
+    mut stream: impl Stream<Item = Result<Message, E>> + Unpin,
+    input: Sender<Vec<u8>>,
+) {
+    while let Some(Ok(message)) = stream.next().await {
+        if let Message::Binary(bytes) = message
+            && let [STDIN, data @ ..] = &bytes[..]
+        {
+            // A process that has ended takes no more.
+            drop(input.send(data.to_vec()).await);
+        }
     }
 }
 

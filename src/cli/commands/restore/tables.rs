@@ -230,22 +230,33 @@ impl Restorer<'_, '_> {
         }))
     }
 
+    /// Returns what the copy says about the tables that the user has named.
+    async fn mysql_details(
+        &self,
+        copy: &Server,
+        database: &str,
+    ) -> anyhow::Result<Vec<mysql::Details>> {
+        let system = copy.system_database();
+        let mut all = self.rows::<Table>(copy, system, mysql::TABLES).await?;
+        all.retain(|table| table.schema == database);
+        let wanted = tables::find(&self.args.table, &all)
+            .map_err(|cause| anyhow!("{cause} in its database {database}"))?;
+
+        let mut details = Vec::new();
+        for table in wanted {
+            let output = self.select(copy, system, &mysql::details(&table)).await?;
+            details.push(mysql::Details { table, output });
+        }
+        Ok(details)
+    }
+
     async fn load_mysql(&self, sides: &Sides<'_>) -> anyhow::Result<Option<Loaded>> {
         let Sides { copy, copy_database, primary, database, .. } = sides;
         let system = copy.system_database();
-        let (mut all, in_original) = tokio::try_join!(
-            self.rows::<Table>(copy, system, mysql::TABLES),
+        let (tables, in_original) = tokio::try_join!(
+            self.mysql_details(copy, copy_database),
             self.rows(primary, system, mysql::TABLES_AND_VIEWS),
         )?;
-        all.retain(|table| table.schema == *copy_database);
-
-        let mut tables = Vec::new();
-        for table in tables::find(&self.args.table, &all)
-            .map_err(|cause| anyhow!("{cause} in its database {copy_database}"))?
-        {
-            let output = self.select(copy, system, &mysql::details(&table)).await?;
-            tables.push(mysql::Details { table, output });
-        }
         let mut missing_database = None;
         if !sides.has_database {
             missing_database =
