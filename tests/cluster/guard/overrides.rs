@@ -163,15 +163,18 @@ fn check_stuck_sidecar(fixture: &Fixture<'_>) {
 }
 
 fn check_data(fixture: &Fixture<'_>) {
-    let created =
-        expect_output(fixture, "exempt --override --all --data --for 15m --reason move", "DATA");
+    let created = expect_output(
+        fixture,
+        "exempt --override --all --data --for 15m --reason move --yes",
+        "DATA",
+    );
     assert!(created.contains("recent/etcd, which has no backup"), "{created}");
     fixture.expect("ann", NAMESPACE, DATA, true);
     fixture
         .cluster
         .apply(POLICY.replace("require: Backup", "require: Confirmation, secondPerson: true"));
     fixture.expect("ann", NAMESPACE, DATA, false);
-    let name = created.split(' ').next().unwrap();
+    let name = created.split_whitespace().find(|word| word.starts_with("override-")).unwrap();
     expect_output(fixture, "status", "WAITS to admit");
     let approval = fixture.command(&["approve", "--exemption", name, "--as=ben"]);
     assert!(approval.contains("approved"), "{approval}");
