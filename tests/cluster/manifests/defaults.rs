@@ -204,7 +204,8 @@ fn store_policy_and_record(fixture: &Fixture<'_>) -> BTreeSet<String> {
 fn assert_deletion_is_on_record(cluster: &TestCluster) {
     until("the deleted database is on record", || {
         let output = run_shell(cluster, "firebreak backups --deleted")?;
-        ensure(output.contains("votes/etcd"), output)
+        let is_its_row = |line: &str| line.split_whitespace().take(2).eq(["votes", "etcd"]);
+        ensure(output.lines().any(is_its_row), &output)
     });
 }
 
