@@ -116,7 +116,7 @@ fn of_fault_and_target(sanctioned: &CompiledExperiment, inventory: &Inventory) -
         let message = format!("{group} may be read incorrectly: {doubt}");
         found.push(Obstacle::new(ObstacleKind::DatabaseUncertain, message));
     }
-    let is_unknown = database.is_some_and(|it| matches!(it.writer, Writer::Untold { .. }));
+    let is_unknown = database.is_some_and(|it| matches!(it.writer, Writer::Unknown { .. }));
     if is_unknown && sanctioned.spec.targets == TargetRole::Replicas {
         // A database that was applied along with the experiment has no ready pod yet.
         let is_starting = !has_operator && healthy == 0 && group.size > 0;

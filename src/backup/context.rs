@@ -15,7 +15,7 @@ pub enum SecretState {
     /// The Secret exists, but its keys are unknown.
     Keyless,
     /// It is unknown whether the Secret exists.
-    Untold,
+    Unknown,
 }
 
 /// Condition type of BackupDefaults that reports whether a test object could be written to the

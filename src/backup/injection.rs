@@ -139,13 +139,22 @@ impl BackupSkipReason {
 pub struct BackupSkip {
     /// Machine-readable reason.
     pub why: BackupSkipReason,
-    /// Human-readable sentence that names the field, without a final period.
+    /// The cause, as a sentence that names the field, without a final period.
     pub message: String,
 }
 
 impl BackupSkip {
     pub(crate) fn new(reason: BackupSkipReason, message: impl Into<String>) -> Self {
         Self { why: reason, message: message.into() }
+    }
+
+    /// Returns the cause, and what follows from it if the user must know.
+    pub(crate) fn describe(&self) -> String {
+        if self.why.warns_user() {
+            format!("{}; no backups are added", self.message)
+        } else {
+            self.message.clone()
+        }
     }
 }
 
@@ -166,7 +175,7 @@ impl Injection {
     /// Creates a result without a patch. Adds the message of `skip` to the warnings if its reason
     /// calls for one.
     pub(super) fn skipped(skip: BackupSkip, warnings: Vec<String>) -> Self {
-        let warning = skip.why.warns_user().then(|| skip.message.clone());
+        let warning = skip.why.warns_user().then(|| skip.describe());
         Self {
             warnings: warnings.into_iter().chain(warning).map(truncate_warning).collect(),
             left: Some(skip),

@@ -49,7 +49,7 @@ pub(crate) use dialect::{
     storage_step,
 };
 use merge::Additions;
-pub(crate) use pending::{may_pass, pending_reason, without_outcome};
+pub(crate) use pending::{may_pass, pending_reason};
 use record::Record;
 
 use crate::base::object::Object;
@@ -240,7 +240,7 @@ fn matching_defaults<'d>(
     let name = &request.target.namespace;
     let namespace = context.around.namespace(name);
     let namespace = namespace.ok_or_else(|| {
-        let message = format!("namespace {name:?} is unknown; no backups are added");
+        let message = format!("namespace {name:?} is unknown");
         BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
     defaults.for_database(object, &namespace).ok_or_else(no_defaults)
@@ -254,8 +254,7 @@ fn propose(
     context: &InjectionContext<'_>,
 ) -> Result<Proposal, BackupSkip> {
     let schema = context.schema.ok_or_else(|| {
-        let message =
-            format!("the CRD schema of {} is unavailable; no backups are added", dialect.kind);
+        let message = format!("the CRD schema of {} is unavailable", dialect.kind);
         BackupSkip::new(BackupSkipReason::Unknown, message)
     })?;
     let ctx = DialectContext::new(request, object, dialect, selected, schema, context.around);
@@ -264,10 +263,9 @@ fn propose(
     }
     let proposal = (dialect.propose)(&ctx)?;
     match schema_violations(schema, &proposal.additions).first() {
-        Some(violation) => Err(BackupSkip::new(
-            BackupSkipReason::Impossible,
-            format!("{violation}; no backups are added"),
-        )),
+        Some(violation) => {
+            Err(BackupSkip::new(BackupSkipReason::Impossible, violation.to_string()))
+        }
         None => Ok(proposal),
     }
 }
@@ -342,7 +340,7 @@ fn patch_injection(
     match additions.patch(object.value()) {
         Ok(patch) => Injection::added(patch, warnings, defaults),
         Err(error) => {
-            let message = format!("{}: parent field is not a map; no backups are added", error.0);
+            let message = format!("{}: parent field is not a map", error.0);
             Injection::skipped(BackupSkip::new(BackupSkipReason::Unreadable, message), warnings)
         }
     }

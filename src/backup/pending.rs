@@ -1,9 +1,7 @@
 //! Finds out why a database that was created under BackupDefaults has not got their backups.
 
 use super::record::Record;
-use super::{
-    BackupSkip, BackupSkipReason, DatabaseKind, Defaults, InjectionContext, inject, kinds,
-};
+use super::{BackupSkipReason, DatabaseKind, Defaults, InjectionContext, inject, kinds};
 use crate::base::advice::{Advice, Destination, command};
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
@@ -19,11 +17,6 @@ pub(crate) fn may_pass(reason: BackupSkipReason) -> bool {
         BackupSkipReason::Impossible,
     ]
     .contains(&reason)
-}
-
-/// Returns the cause in the message of a skip.
-pub(crate) fn without_outcome(skip: &BackupSkip) -> &str {
-    skip.message.trim_end_matches("; no backups are added")
 }
 
 /// Returns what has to happen for a stored database to get its backups. Returns `None` if it has
@@ -54,6 +47,6 @@ pub(crate) fn pending_reason(
             "{}; when a restart is acceptable, run the commands that this prints for this database: firebreak plan --backup --context",
             skip.message
         )),
-        Some(skip) => may_pass(skip.why).then(|| without_outcome(&skip).to_owned()),
+        Some(skip) => may_pass(skip.why).then_some(skip.message),
     }
 }

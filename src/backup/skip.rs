@@ -38,7 +38,7 @@ fn unreadable_reason(object: &Object, dialect: &Dialect) -> Option<BackupSkip> {
     if !dialect.versions.contains(&version.as_str()) {
         let supported = dialect.versions.join(" or ");
         let message = format!(
-            "apiVersion {:?}: unsupported, expected {supported} for {}; no backups are added",
+            "apiVersion {:?}: unsupported, expected {supported} for {}",
             object.reference().api_version(),
             dialect.kind
         );
@@ -71,15 +71,12 @@ pub(super) fn defer_reason(
     context: &InjectionContext<'_>,
 ) -> Option<BackupSkip> {
     if let Some(reason) = (dialect.inactive_reason)(object) {
-        let message = format!("{reason}; no backups are added");
+        let message = reason.to_string();
         return Some(BackupSkip::new(BackupSkipReason::Resting, message));
     }
     let restores = dialect.restores?;
     let Some(all) = context.around.objects(dialect.group, restores.kind, namespace) else {
-        let message = format!(
-            "cannot determine whether a {} is in progress; no backups are added",
-            restores.kind
-        );
+        let message = format!("cannot determine whether a {} is in progress", restores.kind);
         return Some(BackupSkip::new(BackupSkipReason::Unknown, message));
     };
     let targets_database = |restore: &&Object| {
@@ -88,11 +85,7 @@ pub(super) fn defer_reason(
     };
     let mut running = all.iter().filter(targets_database).filter(|it| !(restores.is_finished)(it));
     running.next().map(|restore| {
-        let message = format!(
-            "{} {} is in progress; no backups are added",
-            restores.kind,
-            restore.reference().name
-        );
+        let message = format!("{} {} is in progress", restores.kind, restore.reference().name);
         BackupSkip::new(BackupSkipReason::Restoring, message)
     })
 }

@@ -7,6 +7,7 @@ pub(crate) mod glob;
 pub mod request;
 pub mod advice;
 pub(crate) mod address;
+pub(crate) mod words;
 pub(crate) mod stable_hash;
 pub(crate) mod backoff;
 pub(crate) mod gitops;

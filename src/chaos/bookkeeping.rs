@@ -5,6 +5,7 @@ use serde_json::Value;
 use super::LITMUS;
 use super::writes::{RECORDS, arms, is_bookkeeping, is_internal, read_without_notes};
 use crate::base::object::Object;
+use crate::base::words::quotable_error;
 
 /// Returns Chaos Mesh's records of the targets of an experiment.
 pub(crate) fn records(object: &Object) -> &[Value] {
@@ -25,11 +26,12 @@ pub(crate) fn recorded_pod(record: &Value) -> Option<(&str, &str)> {
 }
 
 /// Returns Chaos Mesh's error for a target that it last failed to inject or to recover.
-pub(crate) fn recorded_error(object: &Object) -> Option<&str> {
-    records(object).iter().find_map(|record| {
+pub(crate) fn recorded_error(object: &Object) -> Option<String> {
+    let error = records(object).iter().find_map(|record| {
         let last = record["events"].as_array()?.last()?;
         (last["type"] == "Failed").then(|| last["message"].as_str())?
-    })
+    });
+    error.map(quotable_error)
 }
 
 /// Returns true if an update leaves the spec, the labels and the annotations as they are.

@@ -39,6 +39,7 @@ pub(crate) use accounts::is_autoscaler;
 pub(crate) use accounts::is_system_account;
 pub use accounts::{Accounts, Recognition, TOOLS};
 pub(crate) use accounts::{ControllerTrust, Permission, has_operator_name, has_tool_name};
+pub(crate) use argo::encoded::find_encoded;
 pub(crate) use bookkeeping::{
     is_controller_update, may_select_again, recorded_error, recorded_pod, recorded_pods, records,
     writes_only_status,

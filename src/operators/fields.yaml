@@ -57,8 +57,7 @@
 - kinds: ["*.percona.com/*", firebreak.dev/BackupDefaults]
   names: credentialsSecret pxcCluster primaryCluster secrets:* lastTransition
   keywords: stateStr engine
-  # The operator's own error, which a denial quotes.
-  whole: status:message
+  errors: status:message
 
 - kinds: [acid.zalan.do/*]
   names: clone:cluster cluster_name_label pod_role_label logical_backup_job_prefix teamId

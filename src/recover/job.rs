@@ -98,7 +98,7 @@ pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let hosts = host_names(&restore.source, restore.scratch.namespace);
     let loopback = (!hosts.is_empty()).then(|| json!({"ip": "127.0.0.1", "hostnames": hosts}));
     let aliases: Vec<&Value> = loopback.iter().chain(items(&pod["hostAliases"])).collect();
-    let own = json!({"spec": {
+    let isolation = json!({"spec": {
         "restartPolicy": "Never",
         // Service links would pass the addresses of the source's Services.
         "enableServiceLinks": false,
@@ -107,7 +107,7 @@ pub(crate) fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "initContainers": each("initContainers", &with_variable),
         "volumes": each("volumes", &with_label),
     }});
-    let template = merged(merged(template.clone(), &own), &label);
+    let template = merged(merged(template.clone(), &isolation), &label);
     let deadline = [restore.spec.time_allowed(), restore.time_to_check];
     let deadline = deadline.into_iter().fold(DEADLINE_GRACE, Duration::saturating_add);
     // A copy that no run owns must not expire under its user.
@@ -130,7 +130,7 @@ fn reject_data_volumes(pod: &Value, source: &Source<'_>) -> Result<(), Ending> {
     for claim in volumes.filter_map(|it| it["persistentVolumeClaim"]["claimName"].as_str()) {
         let mut members = source.members.iter();
         let owner = members.find(|it| {
-            claim.contains(it.name.as_str()) && it.claims.iter().any(|own| own == claim)
+            claim.contains(it.name.as_str()) && it.claims.iter().any(|name| name == claim)
         });
         if let Some(owner) = owner {
             let message = format!(

@@ -15,6 +15,7 @@ pub(crate) mod portable;
 pub(crate) mod recipe;
 pub(crate) mod postgres;
 pub(crate) mod network;
+pub(crate) mod inner_database;
 pub(crate) mod job;
 pub(crate) mod copy;
 pub(crate) mod base;

@@ -131,7 +131,7 @@ fn companions(
     let source = &restore.source;
     let existing = &source.surroundings.companions;
     let is_of = |companion: &Object, database: &str| {
-        companion.value().pointer(kinds.database).is_some_and(|own| own == database)
+        companion.value().pointer(kinds.database).is_some_and(|name| name == database)
     };
 
     let mut copies = Vec::new();
@@ -185,7 +185,7 @@ fn selecting_objects<'r>(restore: &Restore<'r>, new: &[Object]) -> Vec<Selecting
     let is_new = |owner: &Value| {
         new.iter()
             .map(Object::reference)
-            .any(|own| owner["kind"] == own.kind && owner["name"] == own.name)
+            .any(|reference| owner["kind"] == reference.kind && owner["name"] == reference.name)
     };
     all.retain(|other| !items(&other.object.value()["metadata"]["ownerReferences"]).any(is_new));
     all

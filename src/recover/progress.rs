@@ -13,6 +13,7 @@ use super::reason::{
 use super::{Drill, job};
 use crate::api::experiment::restore::{RestoreMethod, RestoreSpec};
 use crate::base::object::Object;
+use crate::model::inventory::START_FAILURES;
 
 /// Number of failed pods after which a Job with the default `backoffLimit` has given up. Not every
 /// operator reports that.
@@ -22,16 +23,6 @@ const MAX_DIAGNOSED_PODS: usize = 3;
 
 /// Time within which a commit is archived. The operator whose restore retries takes a minute by default.
 const ARCHIVE_DELAY: Duration = Duration::from_secs(90);
-
-/// Reasons for which a container waits until someone acts.
-const START_ERRORS: [&str; 6] = [
-    "CreateContainerConfigError",
-    "CreateContainerError",
-    "ErrImageNeverPull",
-    "ErrImagePull",
-    "ImagePullBackOff",
-    "InvalidImageName",
-];
 
 /// What exists of a scratch instance.
 #[derive(Debug, Clone, PartialEq, Default)]
@@ -182,7 +173,7 @@ impl Instance {
                 return Some((since, Ending::new(UNSCHEDULABLE, message)));
             }
             let mut waiting = statuses(pod).map(|it| &it["state"]["waiting"]);
-            let error = waiting.find(|it| START_ERRORS.iter().any(|of| it["reason"] == *of))?;
+            let error = waiting.find(|it| START_FAILURES.iter().any(|of| it["reason"] == *of))?;
             let message = format!("Pod {name} cannot start: {}", text(&error["message"]));
             // A long init container is not a delay in starting the others.
             let since = last_exit(pod).unwrap_or(since);

@@ -97,8 +97,8 @@ pub(crate) fn add_secrets(field: &str, value: &Value, names: &mut BTreeSet<Strin
             let is_reference = field == "secret" || fields.contains_key("key");
             let name = value["name"].as_str().filter(|_| is_reference);
             names.extend(name.map(str::to_owned));
-            for (name, own) in fields {
-                add_secrets(name, own, names);
+            for (name, field) in fields {
+                add_secrets(name, field, names);
             }
         }
         Value::Array(entries) => entries.iter().for_each(|entry| add_secrets("", entry, names)),

@@ -228,7 +228,7 @@ impl<'i> Subject<'i> {
     fn primaries(&self) -> &'i [PodId] {
         match &self.database.writer {
             Writer::Known(primaries) => primaries,
-            Writer::Any { .. } | Writer::Untold { .. } => &[],
+            Writer::Any { .. } | Writer::Unknown { .. } => &[],
         }
     }
 
@@ -243,7 +243,7 @@ impl<'i> Subject<'i> {
     /// Returns the reason if the result of a loss may be wrong.
     fn doubt(&self) -> Option<&'i str> {
         let lacks_primary =
-            matches!(self.database.writer, Writer::Untold { .. }) && self.healthy.len() > 1;
+            matches!(self.database.writer, Writer::Unknown { .. }) && self.healthy.len() > 1;
         let has_unverified = !self.database.replication.unverified.is_empty();
         let doubt = self.database.doubt.as_deref();
         doubt.or(lacks_primary.then_some("its primary is unknown")).or(has_unverified

@@ -99,7 +99,7 @@ fn check_state(subject: &Subject<'_>, findings: &mut Findings) {
             .fix("go back to one replica, and check its data, which two servers may have damaged; for more, use an operator or a chart that sets up replication");
     } else if is_plain
         && group.profile().is_none()
-        && matches!(database.writer, Writer::Untold { .. })
+        && matches!(database.writer, Writer::Unknown { .. })
         && group.size > 1
     {
         findings

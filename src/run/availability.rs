@@ -33,7 +33,8 @@ pub(crate) fn is_unmeasured(spec: &ExperimentRunSpec, status: &ExperimentRunStat
 /// Returns the message of a run, with the remark if it applies. Earlier releases did not store it.
 pub(crate) fn message(spec: &ExperimentRunSpec, status: &ExperimentRunStatus) -> Option<String> {
     let stored = status.message.as_ref()?;
-    Some(if is_unmeasured(spec, status) && !stored.ends_with(NOT_MEASURED) {
+    let has_remark = status.checks.iter().any(|check| check.name == CHECK);
+    Some(if is_unmeasured(spec, status) && !has_remark {
         format!("{stored}; {NOT_MEASURED}")
     } else {
         stored.clone()

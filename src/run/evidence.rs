@@ -8,16 +8,7 @@ use serde_json::Value;
 use super::observed::ToolState;
 use crate::api::experiment::status::PinnedPod;
 use crate::base::object::Object;
-
-/// Reasons for which a container waits and will not start by itself soon.
-const START_FAILURES: [&str; 6] = [
-    "CreateContainerConfigError",
-    "CreateContainerError",
-    "ErrImageNeverPull",
-    "ErrImagePull",
-    "ImagePullBackOff",
-    "InvalidImageName",
-];
+use crate::model::inventory::START_FAILURES;
 
 /// Maximum number of ports of one pod to connect to.
 const MAX_PORTS: usize = 8;

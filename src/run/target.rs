@@ -161,7 +161,7 @@ pub(crate) fn is_primary(database: &Database, pod: PodId) -> bool {
     match &database.writer {
         Writer::Known(writers) => writers.contains(&pod),
         Writer::Any { .. } => database.routed_writers().contains(&pod),
-        Writer::Untold { .. } => true,
+        Writer::Unknown { .. } => true,
     }
 }
 

@@ -10,7 +10,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from conformance.cluster import CLOUDNATIVE_PG, Cluster
+from conformance.cluster import CLOUDNATIVE_PG, S3, Cluster
+from conformance.drills import storage
 from harness.advice import Shell
 from harness.node import Node, Object
 from harness.system import CommandError, until
@@ -76,6 +77,10 @@ class Database:
     def sql(self, statement: str) -> str:
         psql = ["psql", "--quiet", "--tuples-only", "--no-align", "--set=ON_ERROR_STOP=1", f"--command={statement}"]
         return self.cluster.kubectl("exec", self.scope, "orders-1", "--container=postgres", "--", *psql).strip()
+
+    def set_store(self, store: Object) -> None:
+        patch = json.dumps({"spec": {"backup": {"barmanObjectStore": store}}})
+        self.cluster.kubectl("patch", RESOURCE, self.scope, "--type=merge", f"--patch={patch}")
 
     def fails(self, statement: str) -> bool:
         try:
@@ -155,18 +160,20 @@ def test_lack_of_memory_is_named_and_the_printed_repair_brings_the_writes_back(
     assert until("the write", lambda: database.sql(large_write), timeout=400, interval=2) == "written"
 
 
-def test_failing_archive_is_named_and_the_printed_command_shows_why(shell: Shell, cluster: Cluster, node: Node) -> None:
+@pytest.mark.tools(CLOUDNATIVE_PG, S3)
+def test_failing_archive_is_named_and_the_printed_steps_repair_it(shell: Shell, cluster: Cluster, node: Node) -> None:
+    storage.install(node)
     database = Database(cluster, node, "no-archive", {})
     key = {"name": "s3", "key": "key"}
     # Nothing listens on that port of the pod.
     store = {
-        "destinationPath": "s3://backups/orders",
+        "destinationPath": "s3://backups/no-archive",
         "endpointURL": "http://127.0.0.1:9",
-        "s3Credentials": {"accessKeyId": key, "secretAccessKey": key},
+        "s3Credentials": {"accessKeyId": key, "secretAccessKey": key | {"key": "secret"}},
     }
-    patch = json.dumps({"spec": {"backup": {"barmanObjectStore": store}}})
-    cluster.kubectl("create", "secret", "generic", "s3", database.scope, "--from-literal=key=unused")
-    cluster.kubectl("patch", RESOURCE, database.scope, "--type=merge", f"--patch={patch}")
+    literals = ["--from-literal=key=backups", "--from-literal=secret=backups-secret"]
+    cluster.kubectl("create", "secret", "generic", "s3", database.scope, *literals)
+    database.set_store(store)
 
     def has_failed() -> str:
         database.sql(f"{WRITE}; SELECT pg_switch_wal()")
@@ -175,3 +182,15 @@ def test_failing_archive_is_named_and_the_printed_command_shows_why(shell: Shell
     until("PostgreSQL to fail at archiving", has_failed, interval=20)
     beginning = database.beginning("risks", "the volume will fill")
     assert "127.0.0.1:9" in "".join(shell.run(command) for command in commands_in(beginning))
+
+    # The second step says to correct what the log names.
+    assert "the address of the store" in beginning
+    segment = database.sql("SELECT pg_walfile_name(pg_current_wal_insert_lsn())")
+    database.set_store({"endpointURL": "http://s3.s3.svc.cluster.local:8333"})
+    database.sql(f"{WRITE}; SELECT pg_switch_wal()")
+
+    def is_archived() -> bool:
+        return any(segment in name for name in storage.files(cluster, "no-archive"))
+
+    until("the bucket to have the write", is_archived, timeout=300, interval=3)
+    until("the finding to end", lambda: "will fill" not in cluster.firebreak("risks", database.scope).stdout)

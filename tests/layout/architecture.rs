@@ -86,6 +86,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
         "base64",
         &[
             "src/cel/json.rs",
+            "src/model/redact/needed.rs",
             "src/cli/commands/ui/server.rs",
             "src/server/controller/notify/",
             "src/chaos/argo/encoded.rs",
@@ -113,8 +114,8 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
             "src/base/advice/tests.rs",
+            "src/base/words.rs",
             "src/model/assessment/omens.rs",
-            "src/model/redact/text.rs",
             "src/server/probes/",
             "src/server/webhook/",
             "src/server/controller/",

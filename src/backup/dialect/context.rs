@@ -8,6 +8,7 @@ use super::Dialect;
 use super::names::{companion_name, is_companion_name};
 use super::release::Release;
 use crate::api::backup_defaults::{MissingSecret, ScheduleSpec};
+use crate::backup::context::STORAGE_REACHABLE;
 use crate::backup::context::{ClusterLookup, SecretState};
 use crate::backup::defaults::CompiledDefaults;
 use crate::backup::injection::{BackupSkip, BackupSkipReason, truncate_warning};
@@ -88,13 +89,13 @@ impl Proposal {
 
 impl From<Unreadable> for BackupSkip {
     fn from(problem: Unreadable) -> Self {
-        Self::new(BackupSkipReason::Unreadable, format!("{problem}; no backups are added"))
+        Self::new(BackupSkipReason::Unreadable, problem.to_string())
     }
 }
 
 /// Returns the skip for a backup section that the operator would reject because of `field`.
 pub(crate) fn incomplete(field: &Field<'_>, reason: &str) -> BackupSkip {
-    let message = format!("{}: {reason}; no backups are added", field.path());
+    let message = format!("{}: {reason}", field.path());
     BackupSkip::new(BackupSkipReason::Incomplete, message)
 }
 
@@ -130,8 +131,7 @@ impl<'a> DialectContext<'a> {
     /// Returns the name of the database. Fails if the API server has not generated it yet.
     pub(crate) fn require_name(&self) -> Result<&'a str, BackupSkip> {
         if self.name.is_empty() {
-            let message =
-                "metadata.name: empty, but required for a unique backup path; no backups are added";
+            let message = "metadata.name: empty, but required for a unique backup path";
             return Err(BackupSkip::new(BackupSkipReason::Unknown, message));
         }
         Ok(self.name)
@@ -145,8 +145,7 @@ impl<'a> DialectContext<'a> {
         match epoch {
             Some(epoch) if !is_path_segment(epoch) => {
                 let message = format!(
-                    "metadata.annotations[{BACKUP_PATH_EPOCH_ANNOTATION:?}]: {epoch:?}, expected letters, digits, '-', '_' and '.'; \
-                     no backups are added"
+                    "metadata.annotations[{BACKUP_PATH_EPOCH_ANNOTATION:?}]: {epoch:?}, expected letters, digits, '-', '_' and '.'"
                 );
                 Err(BackupSkip::new(BackupSkipReason::Unreadable, message))
             }
@@ -214,7 +213,7 @@ impl<'a> DialectContext<'a> {
         };
         let problem = match self.cluster.secret(self.namespace, name) {
             SecretState::Absent => format!("{secret} does not exist"),
-            SecretState::Untold => format!("cannot determine whether {secret} exists"),
+            SecretState::Unknown => format!("cannot determine whether {secret} exists"),
             SecretState::Keyless => return Ok(None),
             SecretState::Present(present) => {
                 match check_keys(&present).or_else(|| check_ca(&present)) {
@@ -225,7 +224,7 @@ impl<'a> DialectContext<'a> {
         };
         match self.defaults.spec.missing_secret {
             MissingSecret::Skip => {
-                let message = format!("{problem}; no backups are added");
+                let message = problem.to_string();
                 Err(BackupSkip::new(BackupSkipReason::Secret, message))
             }
             MissingSecret::Inject => {
@@ -289,8 +288,7 @@ impl<'a> DialectContext<'a> {
         }
         let message = format!(
             "the storage of {} has not been verified to be reachable, and logs that cannot be \
-             archived fill the disk; no backups are added until the BackupDefaults are applied, \
-             and `firebreak doctor` finds their storage reachable",
+             archived fill the disk; apply the BackupDefaults, and wait for their condition {STORAGE_REACHABLE}",
             self.defaults
         );
         Err(BackupSkip::new(BackupSkipReason::Storage, message))
@@ -303,7 +301,7 @@ impl<'a> DialectContext<'a> {
         let rendered = self.dialect.cron_syntax.render(&schedule.schedule, offset);
         rendered.map_err(|accepted| {
             let message = format!(
-                "schedule {:?} of {} is not supported by {}, expected {accepted}; no backups are added",
+                "schedule {:?} of {} is not supported by {}, expected {accepted}",
                 schedule.schedule, self.defaults, self.dialect.kind
             );
             BackupSkip::new(BackupSkipReason::Impossible, message)

@@ -45,7 +45,7 @@ pub(crate) fn check_cron_job_name(name: &str) -> Result<(), BackupSkip> {
         return Ok(());
     }
     let message = format!(
-        "CronJob {name}: the name that the operator would use exceeds the Kubernetes limit of {MAX_CRON_JOB_NAME_LEN} characters; no backups are added"
+        "CronJob {name}: the name that the operator would use exceeds the Kubernetes limit of {MAX_CRON_JOB_NAME_LEN} characters"
     );
     Err(BackupSkip::new(BackupSkipReason::Impossible, message))
 }

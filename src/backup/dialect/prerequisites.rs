@@ -93,10 +93,10 @@ impl<'a> Prerequisites<'a> {
         match self.cluster.secret(namespace, name) {
             SecretState::Keyless => None,
             SecretState::Absent => Some(format!("create {secret} with {all}")),
-            SecretState::Untold if self.defaults.spec.missing_secret == MissingSecret::Inject => {
+            SecretState::Unknown if self.defaults.spec.missing_secret == MissingSecret::Inject => {
                 None
             }
-            SecretState::Untold => Some(format!(
+            SecretState::Unknown => Some(format!(
                 "add {name} to the chart value backups.secrets, so that firebreak may check {secret}, which needs {all}"
             )),
             SecretState::Present(present) => {

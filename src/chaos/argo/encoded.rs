@@ -6,17 +6,19 @@ use base64::{Engine as _, alphabet};
 /// Minimum length of a base64 string that is decoded.
 const MIN_ENCODED_LEN: usize = 40;
 
-/// Returns the base64 strings in `text`, decoded: either the entire text, which may be
-/// line-wrapped, or individual words.
-pub(super) fn decode_all(text: &str) -> Vec<String> {
+/// Returns the base64 strings in `text`, each with what it decodes to: either the entire text, which
+/// may be line-wrapped, or individual words.
+pub(crate) fn find_encoded(text: &str) -> Vec<(&str, String)> {
     let encoded: String = text.split_whitespace().collect();
     let encoded = encoded.trim_end_matches('=');
     if encoded.chars().all(is_base64_char)
         && let Some(plain) = decode(encoded)
     {
-        return vec![plain];
+        return vec![(text, plain)];
     }
-    text.split(|c| !is_base64_char(c)).filter_map(decode).collect()
+
+    let words = text.split(|letter| !is_base64_char(letter));
+    words.filter_map(|word| Some((word, decode(word)?))).collect()
 }
 
 fn is_base64_char(c: char) -> bool {
@@ -45,6 +47,10 @@ fn decode(word: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn decode_all(text: &str) -> Vec<String> {
+        find_encoded(text).into_iter().map(|(_, decoded)| decoded).collect()
+    }
 
     #[test]
     fn base64_is_found_alone_wrapped_and_among_words() {

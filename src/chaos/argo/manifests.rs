@@ -67,7 +67,7 @@ impl ManifestScan {
                 None => self.scan_script(text, next_depth),
             }
         }
-        for decoded in encoded::decode_all(text) {
+        for (_, decoded) in encoded::find_encoded(text) {
             if may_contain_object(&decoded) {
                 self.scan_string(&decoded, next_depth);
             }

@@ -24,7 +24,7 @@ mod cron;
 mod collect;
 mod library;
 mod manifests;
-mod encoded;
+pub(super) mod encoded;
 mod fragment;
 mod pods;
 mod runs;

@@ -4,6 +4,7 @@
 use serde_json::{Value, json};
 
 use crate::base::object::{Object, ObjectRef};
+use crate::base::words::quotable_error;
 use crate::chaos::CHAOS_MESH;
 use crate::chaos::writes::RULE_FIELDS;
 
@@ -63,9 +64,9 @@ impl<'a> PodRules<'a> {
     }
 
     /// Returns the error of the last attempt to apply the rules. The pod then keeps its earlier ones.
-    pub(crate) fn failure(self) -> Option<&'a str> {
+    pub(crate) fn failure(self) -> Option<String> {
         let message = self.object.at(&["status", "failedMessage"])?.as_str();
-        message.filter(|message| !message.is_empty())
+        message.filter(|message| !message.is_empty()).map(quotable_error)
     }
 
     /// Whether the pod may still have other rules than the listed ones.

@@ -13,6 +13,7 @@ use crate::cli::inputs::manifest::{Manifest, ManifestReader};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::to_yaml;
+use crate::model::redact::Redactor;
 use crate::server::recording::salt;
 
 /// Arguments of `hash-names`.
@@ -45,8 +46,11 @@ impl HashNamesArgs {
         let reader = ManifestReader::default().without_size_limit();
         let reading = reader.read(&self.paths, &mut std::io::stdin().lock());
         let reading = reading.into_result()?;
+
+        // Pseudonyms keep numbers and common words, so they do not hide every credential.
+        let redactor = Redactor::new(reading.manifests.iter().map(|manifest| &manifest.object));
         for Manifest { object, .. } in &reading.manifests {
-            let (text, warnings) = pseudonymize(&pseudonymizer, object)?;
+            let (text, warnings) = pseudonymize(&pseudonymizer, &redactor.document(object))?;
             print_warnings(&warnings);
             write!(out, "---\n{text}")?;
         }

@@ -13,6 +13,7 @@ use crate::cli::inputs::files::read_file;
 use crate::cli::terminal::Outcome;
 use crate::cluster::config;
 use crate::cluster::config::{Config, ConfigSources, SETTINGS};
+use crate::cluster::k8s::client::{self, ClientOptions, ConfigSource};
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::telemetry::logging;
 use crate::server::process::serve::{Server, ServerDeps, connect};
@@ -115,7 +116,17 @@ impl ServeArgs {
 fn end_runs(config: &Config, out: &mut dyn Write) -> anyhow::Result<Outcome> {
     let runtime = tokio::runtime::Runtime::new().context("failed to start the async runtime")?;
     runtime.block_on(async {
-        let client = DynamicClient::new(connect(config).await?);
+        // The chart's hook runs this in a pod. Without Helm, a user runs it beside kubectl.
+        let is_in_pod = std::env::var_os("KUBERNETES_SERVICE_HOST").is_some();
+        let client = if is_in_pod {
+            connect(config).await?
+        } else {
+            let (path, context) = (config.kubeconfig.clone(), config.context.clone());
+            let place = ConfigSource::Kubeconfig { path, context };
+            client::connect(&ClientOptions { place, ..ClientOptions::default() }).await?
+        };
+
+        let client = DynamicClient::new(client);
         Box::pin(uninstall::end_runs(&client, out)).await?;
         Ok(Outcome::Fine)
     })

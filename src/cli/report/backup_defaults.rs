@@ -7,7 +7,7 @@ use serde::Serialize;
 use similar::TextDiff;
 
 use super::ReportedObject;
-use crate::backup::{self, BackupSkipReason, Companions, Injection, additions};
+use crate::backup::{self, BackupSkip, BackupSkipReason, Companions, Injection, additions};
 use crate::base::advice::{Advice, Destination, advice, command};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
@@ -84,7 +84,7 @@ pub fn preview(input: &DatabaseQuery<'_>) -> Option<BackupPreview> {
         if !was_skipped_for(&injection, skipped.why) && injection.left.is_none()
             || was_skipped_for(&injection, BackupSkipReason::Companions)
         {
-            notes.push(skipped.message.into());
+            notes.push(skipped.describe().into());
         }
         Companions::default()
     });
@@ -164,7 +164,7 @@ impl BackupPreview {
     fn skip_reason(&self, destination: &Destination) -> String {
         let skipped = self.injection.left.as_ref();
         let message = skipped.filter(|it| it.why != BackupSkipReason::Companions);
-        let message = message.map(|it| it.message.clone());
+        let message = message.map(BackupSkip::describe);
         let no_effect = || "the added settings would not take any backups".to_owned();
         let message = message.or_else(|| self.has_additions().then(no_effect));
         let notes = self.notes.iter().map(|note| note.sentence(destination));
@@ -240,9 +240,9 @@ impl BackupPreview {
     }
 
     fn write_warnings(&self, out: &mut dyn Write) -> anyhow::Result<()> {
-        let skip_message = self.injection.left.as_ref().map(|it| &it.message);
+        let skip_message = self.injection.left.as_ref().map(BackupSkip::describe);
         let warnings = self.injection.warnings.iter().chain(&self.companions.warnings);
-        for warning in warnings.filter(|it| Some(*it) != skip_message) {
+        for warning in warnings.filter(|warning| Some(*warning) != skip_message.as_ref()) {
             writeln!(out, "  {}", Paint::warning(&format!("warning: {warning}")))?;
         }
         for assumed in &self.assumed {

@@ -111,7 +111,7 @@ fn subject(
 
 fn probable_primary(group: &Group) -> Option<PodId> {
     match group.database.as_ref()?.writer {
-        Writer::Untold { probable } => probable,
+        Writer::Unknown { probable } => probable,
         Writer::Known(_) | Writer::Any { .. } => None,
     }
 }

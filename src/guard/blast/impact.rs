@@ -141,7 +141,7 @@ impl<'a> FaultSet<'a> {
         let primaries = match (&database.writer, database.quorum) {
             (Writer::Known(primaries), _) => primaries,
             (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => return None,
-            (Writer::Any { .. } | Writer::Untold { .. }, _) => return Some(0),
+            (Writer::Any { .. } | Writer::Unknown { .. }, _) => return Some(0),
         };
         let mut standbys = sorted(ids(&database.standbys));
         standbys.retain(|pod| self.healthy(*pod));
@@ -219,7 +219,7 @@ fn hits_primary(database: &Database, hit: &Problem) -> bool {
     match (&database.writer, database.quorum) {
         (Writer::Known(primaries), _) => hits(primaries),
         (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => false,
-        (Writer::Any { .. } | Writer::Untold { .. }, _) => hit.loss(|_| true).lost > 0,
+        (Writer::Any { .. } | Writer::Unknown { .. }, _) => hit.loss(|_| true).lost > 0,
     }
 }
 

@@ -81,7 +81,7 @@ impl SideRanking<'_> {
         };
         match &database.writer {
             Writer::Known(primaries) => primaries,
-            Writer::Any { .. } | Writer::Untold { .. } => database.routed_writers(),
+            Writer::Any { .. } | Writer::Unknown { .. } => database.routed_writers(),
         }
     }
 }

@@ -98,7 +98,7 @@ impl<'i> Members<'i> {
         let database = inventory.group(group).database.as_deref()?;
         let primaries = match (database.replication.waits_for, &database.writer) {
             (CommitWait::Never, _) => return None,
-            (CommitWait::All, _) | (_, Writer::Any { .. } | Writer::Untold { .. }) => None,
+            (CommitWait::All, _) | (_, Writer::Any { .. } | Writer::Unknown { .. }) => None,
             (_, Writer::Known(primaries)) => Some(primaries.as_slice()),
         };
         (pods.len() > 1).then_some(Self { inventory, group, database, pods, primaries })

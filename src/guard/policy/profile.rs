@@ -86,7 +86,7 @@ fn list_error(profile: &Profile, inventory: &Inventory) -> Option<String> {
 
 fn problem(group: &Group, facts: &ProfileFacts) -> Option<String> {
     let database = group.database.as_ref()?;
-    let has_no_leader = matches!(database.writer, Writer::Untold { .. }) && !database.paused;
+    let has_no_leader = matches!(database.writer, Writer::Unknown { .. }) && !database.paused;
     let no_leader = has_no_leader.then_some("no healthy member matches spec.leader");
     let problem = facts.errors.first().map(String::as_str).or(no_leader)?;
     Some(format!("{group}: {problem}"))

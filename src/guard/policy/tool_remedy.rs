@@ -157,7 +157,7 @@ fn primaries<'c>(context: &LimitContext<'c>, violation: &Violation) -> Option<&'
     let group = context.inventory().group(violation.group?);
     match &group.database.as_ref()?.writer {
         Writer::Known(primaries) => Some(primaries),
-        Writer::Any { .. } | Writer::Untold { .. } => None,
+        Writer::Any { .. } | Writer::Unknown { .. } => None,
     }
 }
 

@@ -158,8 +158,8 @@ impl<'a> Health<'a> {
             Writer::Known(primaries) if !primaries.is_empty() => {
                 Some(primaries.iter().any(|primary| self.is_up(*primary)))
             }
-            Writer::Untold { .. } if self.has_only_standbys() => Some(false),
-            Writer::Untold { .. } => None,
+            Writer::Unknown { .. } if self.has_only_standbys() => Some(false),
+            Writer::Unknown { .. } => None,
             Writer::Known(_) | Writer::Any { .. } => Some(true),
         }
     }
@@ -187,7 +187,7 @@ impl<'a> Health<'a> {
             Writer::Known(primaries) if primaries.iter().all(|primary| !self.is_up(*primary)) => {
                 primaries.first().copied()
             }
-            Writer::Untold { probable } => *probable,
+            Writer::Unknown { probable } => *probable,
             Writer::Known(_) | Writer::Any { .. } => None,
         };
         primary.filter(|member| !self.is_up(*member))
@@ -203,7 +203,7 @@ impl<'a> Health<'a> {
         let primaries: &[PodId] = match (&database.writer, database.quorum) {
             (Writer::Known(primaries), _) => primaries,
             (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => &[],
-            (Writer::Any { .. } | Writer::Untold { .. }, _) => return 0,
+            (Writer::Any { .. } | Writer::Unknown { .. }, _) => return 0,
         };
         let counts = |members: &[PodId]| {
             let healthy = members.iter().filter(|id| self.is_up(**id));
@@ -234,7 +234,7 @@ impl<'a> Health<'a> {
             {
                 Some(false)
             }
-            Writer::Untold { .. } => None,
+            Writer::Unknown { .. } => None,
             Writer::Any { .. } => Some(has_spare),
             Writer::Known(_) => Some(has_spare && standbys.any(|standby| self.is_up(*standby))),
         }

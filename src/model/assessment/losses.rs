@@ -93,7 +93,7 @@ impl<'a> Assessment<'a> {
                 primaries.contains(member) || database.standbys.contains(member)
             }
             Writer::Any { .. } => database.quorum != Quorum::None,
-            Writer::Untold { .. } => database.standbys.contains(member),
+            Writer::Unknown { .. } => database.standbys.contains(member),
         };
         let mut places: Vec<&str> = self
             .health()

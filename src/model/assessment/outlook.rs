@@ -68,9 +68,9 @@ impl<'a> Assessment<'a> {
             return false;
         }
         match facts.writer {
-            Writer::Untold { probable: Some(last_known) } => last_known == member,
+            Writer::Unknown { probable: Some(last_known) } => last_known == member,
             // A crashed primary loses its role, while the standbys keep theirs.
-            Writer::Untold { probable: None } => {
+            Writer::Unknown { probable: None } => {
                 !facts.standbys.is_empty() && !facts.standbys.contains(&member)
             }
             Writer::Known(_) | Writer::Any { .. } => false,
@@ -81,7 +81,7 @@ impl<'a> Assessment<'a> {
     pub(crate) fn may_be_of_absent_primary(self, volume: &DataVolume) -> bool {
         let facts = self.database;
         if volume.member.is_some()
-            || !matches!(facts.writer, Writer::Untold { .. })
+            || !matches!(facts.writer, Writer::Unknown { .. })
             || matches!(facts.quorum, Quorum::Majority(_))
         {
             return false;
@@ -250,7 +250,7 @@ impl Outlook<'_> {
         }
         let may_be_primary = match &facts.writer {
             Writer::Known(_) => self.lost_primary().is_some(),
-            Writer::Untold { .. } => {
+            Writer::Unknown { .. } => {
                 takes_live_member || gone.iter().any(|member| database.may_have_led(*member))
             }
             Writer::Any { .. } => false,

@@ -26,7 +26,7 @@ impl Assessment<'_> {
         } else if outlook.lost_primary().is_some() {
             Some(RemovalHazard::Failover)
         } else {
-            matches!(self.database.writer, Writer::Untold { .. })
+            matches!(self.database.writer, Writer::Unknown { .. })
                 .then_some(RemovalHazard::UnknownPrimary)
         }
     }

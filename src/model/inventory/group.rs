@@ -90,7 +90,7 @@ impl Database {
             engine: String::new(),
             recognised_by: String::new(),
             doubt: None,
-            writer: Writer::Untold { probable: None },
+            writer: Writer::Unknown { probable: None },
             standbys: Vec::new(),
             quorum: Quorum::None,
             unhealthy: None,
@@ -128,7 +128,7 @@ impl Database {
                 probable.as_slice()
             }
             Writer::Any { .. } => &self.replication.possible_writers,
-            Writer::Known(_) | Writer::Untold { .. } => &[],
+            Writer::Known(_) | Writer::Unknown { .. } => &[],
         }
     }
 
@@ -167,7 +167,7 @@ pub enum Writer {
     },
     /// There is one primary, but it is unknown. Every member is protected as if it were the
     /// primary.
-    Untold {
+    Unknown {
         /// The most likely primary.
         probable: Option<PodId>,
     },

@@ -75,7 +75,7 @@ pub(crate) use manifests::planned_backups::{BackupLink, PlannedBackup};
 pub(crate) use objects::budget::DisruptionBudget;
 pub(crate) use objects::budget::PdbSpec;
 pub(crate) use objects::claims::quantity_bytes;
-pub(crate) use objects::container_trouble::ContainerTrouble;
+pub(crate) use objects::container_trouble::{ContainerTrouble, START_FAILURES};
 pub(crate) use objects::empty::EmptyWorkload;
 pub(crate) use objects::namespace::Namespace;
 pub(crate) use objects::node::Node;

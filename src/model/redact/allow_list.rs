@@ -15,14 +15,16 @@ pub(super) enum FieldClass {
     Never,
     Document,
     Whole,
+    Error,
     Name,
     Keyword,
 }
 
-const CLASSES: [(&str, FieldClass); 5] = [
+const CLASSES: [(&str, FieldClass); 6] = [
     ("never", FieldClass::Never),
     ("documents", FieldClass::Document),
     ("whole", FieldClass::Whole),
+    ("errors", FieldClass::Error),
     ("names", FieldClass::Name),
     ("keywords", FieldClass::Keyword),
 ];

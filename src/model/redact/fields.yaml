@@ -8,6 +8,7 @@
 # kinds:     the objects that an entry applies to, as GROUP/KIND; all if it is missing
 # names:     a name, a path or an address, which loses its login and its query
 # keywords:  plain words, numbers and quantities; any other value is omitted
+# errors:    the error of another tool, which keeps its plain words
 # whole:     kept as it is, with everything below it
 # documents: text that holds JSON or YAML, whose own fields are filtered
 # never:     exceptions to the patterns above
@@ -106,9 +107,9 @@
     action direction target spec:value *Chaos:value target:value deadline percent operation outcome verdict scope
     latency jitter correlation loss duplicate corrupt reorder rate delay timeOffset clockIds methods
     minChaosInterval includedDays includedHours
-  # The tools' own errors, which `status` and denials quote.
+  errors: events:message status:failedMessage
   whole: >-
-    events:message status:failedMessage schedule:schedule appinfo selectors permissions
+    schedule:schedule appinfo selectors permissions
     annotations:experiment.chaos-mesh.org/* annotations:chaos-mesh.chaos-mesh.org/*
 
 # The variables from which the targets, the duration and the intensity of a Litmus fault are read. A ChaosExperiment

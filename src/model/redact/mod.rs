@@ -8,13 +8,12 @@ mod allow_list;
 mod named;
 mod needed;
 mod omissions;
-mod text;
 
 pub(crate) use omissions::entry_label;
 
 use std::sync::Arc;
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::base::object::{LAST_APPLIED, OMITTED, Object};
 use crate::chaos::{self, ReferencedObjects};
@@ -84,6 +83,39 @@ impl Redactor {
 
         let to_object = |(object, value): (&Object, Value)| object.with_value(value);
         (new.zip(filtered_new).map(to_object), old.zip(filtered_old).map(to_object))
+    }
+
+    /// Filters the request of an AdmissionReview.
+    pub(crate) fn review(&self, review: &mut Value) {
+        // The objects of a request may leave their namespace to it.
+        let request = &review["request"];
+        let namespace = request["namespace"].as_str().unwrap_or_default();
+        let [new, old] = ["object", "oldObject"]
+            .map(|key| Some(Object::new(request[key].clone()).ok()?.in_namespace(namespace)));
+
+        let (new, old) = self.request(new.as_ref(), old.as_ref());
+        for (pointer, object) in [("/request/object", new), ("/request/oldObject", old)] {
+            if let Some(value) = review.pointer_mut(pointer) {
+                *value = object.map(Object::into_value).unwrap_or_default();
+            }
+        }
+
+        // An authenticating proxy may pass anything about the user.
+        if let Some(extra) = review.pointer_mut("/request/userInfo/extra") {
+            let user = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "UserInfo", "extra": extra});
+            let (user, _) = self.request(Object::new(user).ok().as_ref(), None);
+            *extra = user.map(|user| user.into_value()["extra"].take()).unwrap_or_default();
+        }
+    }
+
+    /// Filters a document of a file that will be judged: a manifest, or an AdmissionReview.
+    pub(crate) fn document(&self, document: &Object) -> Object {
+        if document.is("admission.k8s.io", "AdmissionReview") {
+            let mut review = document.value().clone();
+            self.review(&mut review);
+            return document.with_value(review);
+        }
+        redact(document, &self.references.named_in(document, true), &self.referenced, BUDGET)
     }
 }
 

@@ -7,12 +7,14 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
+use base64::Engine as _;
+use base64::prelude::BASE64_STANDARD_NO_PAD;
 use serde_json::Value;
 
 use super::named::NamedFields;
 use super::omissions::{self, Omission};
-use super::text;
 use crate::base::object::{Object, Unreadable};
+use crate::base::words;
 use crate::chaos::{self, Experiment, ReferencedObjects};
 use crate::model::inventory::{Need, trim_for_recording};
 
@@ -68,14 +70,14 @@ fn set_parameters(value: &mut Value) {
         Value::Object(fields) => fields.values_mut().for_each(set_parameters),
         Value::Array(entries) => entries.iter_mut().for_each(set_parameters),
         // This is a valid name, namespace and number.
-        Value::String(text) => *text = text::with_templates_set_to(text, "1"),
+        Value::String(text) => *text = words::with_templates_set_to(text, "1"),
         Value::Null | Value::Bool(_) | Value::Number(_) => {}
     }
 }
 
 /// Tries versions of an object, and compares how they read.
 struct Trials<'t> {
-    object: &'t Object,
+    object: Object,
     referenced: &'t ReferencedObjects,
     expected: Reading,
     remaining: usize,
@@ -91,7 +93,11 @@ pub(super) fn keep_needed(
 ) {
     let expected = Reading::of(object, referenced);
     let remaining = (budget / object.value().to_string().len()).max(1);
-    let mut trials = Trials { object, referenced, expected, remaining };
+    let mut trials = Trials { object: object.clone(), referenced, expected, remaining };
+
+    for omission in omissions.iter_mut() {
+        trials.omit_within_base64(omission);
+    }
 
     let is_omitted = trials.omit_all_possible(omissions.len(), |is_omitted, value| {
         for (omission, _) in omissions.iter().zip(is_omitted).filter(|(_, omitted)| **omitted) {
@@ -145,8 +151,8 @@ struct NeededText<'o> {
 impl<'o> NeededText<'o> {
     fn new(omission: &'o mut Omission) -> Self {
         let kept = omission.replacement.as_str().unwrap_or_default();
-        let known = text::words(kept).iter().map(|word| text::part(kept, word)).collect();
-        let words = text::unknown_words(omission.original.as_str().unwrap_or_default(), &known);
+        let known = words::places(kept).iter().map(|word| words::part(kept, word)).collect();
+        let words = words::unknown_words(omission.original.as_str().unwrap_or_default(), &known);
         Self { omission, words }
     }
 
@@ -157,11 +163,36 @@ impl<'o> NeededText<'o> {
         };
 
         let omitted = self.words.iter().filter(|_| is_omitted.next() != Some(false));
-        text::without_words(original, omitted.cloned()).into()
+        words::without_words(original, omitted.cloned()).into()
     }
 }
 
 impl Trials<'_> {
+    /// Takes the unneeded words out of what a value has in base64. An encoded manifest is a single
+    /// word, which would otherwise stay whole as soon as a reader needs any of it.
+    fn omit_within_base64(&mut self, omission: &mut Omission) {
+        let original = omission.original.as_str().unwrap_or_default().to_owned();
+
+        for (encoded, decoded) in chaos::find_encoded(&original) {
+            let text = omission.original.as_str().unwrap_or_default().to_owned();
+            let places = words::unknown_words(&decoded, &BTreeSet::new());
+            let without = |is_omitted: &[bool]| -> Value {
+                let omitted = places.iter().zip(is_omitted).filter(|(_, omitted)| **omitted);
+                let rest = words::without_words(&decoded, omitted.map(|(place, _)| place.clone()));
+                text.replace(encoded, &BASE64_STANDARD_NO_PAD.encode(rest)).into()
+            };
+
+            let is_omitted = self.omit_all_possible(places.len(), |is_omitted, value| {
+                set(value, omission, without(is_omitted));
+            });
+            omission.original = without(&is_omitted);
+
+            let mut value = self.object.value().clone();
+            set(&mut value, omission, omission.original.clone());
+            self.object = self.object.with_value(value);
+        }
+    }
+
     /// Returns which of `count` parts can be omitted together. `omit` takes some of them out of a
     /// copy of the object. Few parts are needed, so it tries many at once, and halves on a failure.
     fn omit_all_possible(&mut self, count: usize, omit: impl Fn(&[bool], &mut Value)) -> Vec<bool> {

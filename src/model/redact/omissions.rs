@@ -7,9 +7,9 @@ use serde_json::{Map, Value};
 
 use super::allow_list::{AllowList, FieldClass};
 use super::named::NamedFields;
-use super::text;
 use crate::base::address::without_credentials;
 use crate::base::object::{OMITTED, group_version};
+use crate::base::words;
 use crate::base::yaml;
 
 /// Numbers below this are counts, ports and seconds. A larger one has to be listed.
@@ -168,24 +168,28 @@ impl<'v> Walk<'v> {
             let may_stay = is_small || is_named || class.is_some();
             return (!may_stay).then(|| OMITTED.to_owned());
         };
-        if text == OMITTED || text::is_harmless(text) {
+        if text == OMITTED || words::is_harmless(text) {
             return None;
         }
 
         let kept = match class {
             Some(FieldClass::Document) => self.document(text),
+            Some(FieldClass::Error) => Some(words::quotable_error(text)),
             Some(FieldClass::Name) => {
                 let name = without_credentials(text);
                 let is_one_word =
                     !name.contains(|letter: char| letter.is_whitespace() || letter == '=');
-                (is_one_word || text::is_keywords(&name)).then_some(name)
+                (is_one_word || words::is_keywords(&name)).then_some(name)
             }
-            Some(FieldClass::Keyword) if text::is_keywords(text) => return None,
+            Some(FieldClass::Keyword) if words::is_keywords(text) => return None,
             Some(FieldClass::Keyword | FieldClass::Never | FieldClass::Whole) | None => None,
         };
 
         let is_kept_whole = kept.as_deref() == Some(text);
-        let kept = if is_named && !is_kept_whole && class != Some(FieldClass::Document) {
+        let kept = if is_named
+            && !is_kept_whole
+            && !matches!(class, Some(FieldClass::Document | FieldClass::Error))
+        {
             self.named.named_part(&self.steps, text)
         } else {
             kept
@@ -210,7 +214,7 @@ impl<'v> Walk<'v> {
         // A template is valid YAML only once its parameters are set. So its text is not written
         // again, but loses the words that the filtered document lacks.
         let mut filtered = Vec::new();
-        for document in yaml::read(&text::with_templates_set_to(text, "1"), usize::MAX) {
+        for document in yaml::read(&words::with_templates_set_to(text, "1"), usize::MAX) {
             let document = document.ok()?.value;
             filtered.push(apply(&document, &self.omissions_within(&document)));
         }
@@ -220,8 +224,8 @@ impl<'v> Walk<'v> {
             append_texts(document, &mut kept);
         }
         let known: BTreeSet<&str> =
-            text::words(&kept).iter().map(|word| text::part(&kept, word)).collect();
-        Some(text::without_words(text, text::unknown_words(text, &known)))
+            words::places(&kept).iter().map(|word| words::part(&kept, word)).collect();
+        Some(words::without_words(text, words::unknown_words(text, &known)))
     }
 
     fn omissions_within(&self, document: &Value) -> Vec<Omission> {

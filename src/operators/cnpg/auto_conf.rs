@@ -6,6 +6,7 @@
 
 use serde_json::{Value, json};
 
+use super::resources::ClusterStatus;
 use crate::recover::fields::items;
 
 /// Annotation of the instance's pods from which the script is projected.
@@ -59,7 +60,7 @@ pub(super) fn without_alter_system(source: &Value) -> Value {
 
 /// Returns the directories in which images have PostgreSQL. A pod cannot extend its image's PATH.
 fn usual_path(source: &Value) -> String {
-    let reported = source["status"]["pgDataImageInfo"]["majorVersion"].as_u64();
+    let reported = ClusterStatus::of(source).pg_data_image_info.major_version;
     let majors = reported.map_or(MAJOR_VERSIONS, |major| major..=major);
     let mut directories: Vec<String> = majors
         .rev()

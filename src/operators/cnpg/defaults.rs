@@ -141,7 +141,7 @@ fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
         propose_in_tree_store(ctx, overrides, &mut proposal)?;
     } else {
         let message = format!(
-            "spec.plugins: the plugin {PLUGIN} is not installed, and an entry for it would block the operator; no backups are added"
+            "spec.plugins: the plugin {PLUGIN} is not installed, and an entry for it would block the operator"
         );
         return Err(BackupSkip::new(BackupSkipReason::Impossible, message));
     }
@@ -169,7 +169,8 @@ pub(super) fn has_plugin(cluster: &dyn ClusterLookup) -> Option<bool> {
 
 fn is_plugin_installed(ctx: &DialectContext<'_>) -> Result<bool, BackupSkip> {
     has_plugin(ctx.cluster).ok_or_else(|| {
-        let message = format!("spec.plugins: cannot determine whether the plugin {PLUGIN} is installed; no backups are added");
+        let message =
+            format!("spec.plugins: cannot determine whether the plugin {PLUGIN} is installed");
         BackupSkip::new(BackupSkipReason::Unknown, message)
     })
 }
@@ -210,7 +211,7 @@ fn propose_plugin(ctx: &DialectContext<'_>, proposal: &mut Proposal) -> Result<(
     let store = &ctx.defaults.spec.storage.name;
     let skip = |reason: BackupSkipReason, detail: &str| {
         let namespace = ctx.namespace;
-        let message = format!("ObjectStore {namespace}/{store}: {detail}; no backups are added");
+        let message = format!("ObjectStore {namespace}/{store}: {detail}");
         BackupSkip::new(reason, message)
     };
     let stores = object_stores(ctx.cluster, ctx.namespace);
@@ -259,7 +260,7 @@ fn propose_in_tree_store(
     proposal: &mut Proposal,
 ) -> Result<(), BackupSkip> {
     if !ctx.schema.has("spec.backup.barmanObjectStore.destinationPath") {
-        let message = "spec.backup.barmanObjectStore: no longer supported by this release; no backups are added";
+        let message = "spec.backup.barmanObjectStore: no longer supported by this release";
         return Err(BackupSkip::new(BackupSkipReason::Impossible, message));
     }
     proposal.warnings.extend(ctx.check_secret(SECRET_KEYS)?);
@@ -360,12 +361,8 @@ fn companions(ctx: &DialectContext<'_>) -> Result<Companions, BackupSkip> {
         )
     })?;
     ctx.check_no_own_schedule(existing.iter(), is_suspended)?;
-    let no_storage = || {
-        BackupSkip::new(
-            BackupSkipReason::Incomplete,
-            "the cluster has no backup storage, so no backups are scheduled",
-        )
-    };
+    let no_storage =
+        || BackupSkip::new(BackupSkipReason::Incomplete, "the cluster has no backup storage");
     let method = backup_method(ctx.object).ok_or_else(no_storage)?;
     if let Some(other) = wal_archiver(ctx.object).filter(|it| *it != PLUGIN) {
         let message = format!(

@@ -7,6 +7,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::backups::{BACKUPS, SNAPSHOT, method};
+use super::resources::{BackupStatus, ClusterStatus};
 use crate::base::object::Object;
 use crate::model::inventory::cache::kinds::RESTORE_TEST;
 use crate::model::inventory::database::Evidence;
@@ -47,17 +48,18 @@ pub(super) fn may_precede_archive(
 }
 
 /// Returns the name of the first WAL segment that a backup needs, without its timeline.
-fn first_segment(backup: &Object) -> Option<&str> {
-    text(backup.value(), "/status/beginWal").get(8..)
+fn first_segment(backup: &Object) -> Option<String> {
+    BackupStatus::of(backup).begin_wal.get(8..).map(str::to_owned)
 }
 
 fn is_from_standby(backup: &Object, cluster: &Object) -> bool {
     let targets =
         [text(backup.value(), "/spec/target"), text(cluster.value(), "/spec/backup/target")];
-    let pod = text(backup.value(), "/status/instanceID/podName");
-    let was_primary = pod == text(cluster.value(), "/status/currentPrimary")
-        && timestamp(cluster.value(), "/status/currentPrimaryTimestamp")
-            <= timestamp(backup.value(), "/status/startedAt");
+    let (taken, status) = (BackupStatus::of(backup), ClusterStatus::of(cluster.value()));
+    let pod = taken.instance.pod_name;
+    let was_primary =
+        pod == status.current_primary && status.current_primary_timestamp <= taken.started_at;
+
     targets.into_iter().find(|target| !target.is_empty()) != Some("primary")
         && count(cluster.value(), "/spec/instances") > Some(1)
         && !pod.is_empty()

@@ -69,7 +69,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         engine: "postgresql".to_owned(),
         recognised_by: evidence.recognised_by("cnpg.io/cluster and podRole"),
         writer: if writers.is_empty() {
-            Writer::Untold { probable: None }
+            Writer::Unknown { probable: None }
         } else {
             Writer::Known(writers)
         },

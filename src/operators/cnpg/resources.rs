@@ -1,5 +1,6 @@
 //! The fields of a Cluster and of its Backups that decide a restore.
 
+use jiff::Timestamp;
 use serde::Deserialize;
 
 use crate::base::object::Object;
@@ -29,6 +30,23 @@ struct ClusterName {
 pub(super) struct BackupStatus {
     phase: String,
     pub(super) backup_id: String,
+    pub(super) begin_wal: String,
+    pub(super) started_at: Option<Timestamp>,
+    #[serde(rename = "instanceID")]
+    pub(super) instance: Instance,
+}
+
+/// The member that a backup was taken from.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct Instance {
+    pub(super) pod_name: String,
+}
+
+impl BackupStatus {
+    pub(super) fn of(backup: &Object) -> Self {
+        Self::deserialize(&backup.value()["status"]).unwrap_or_default()
+    }
 }
 
 impl Backup {
@@ -50,16 +68,20 @@ impl Backup {
 pub(super) struct ClusterStatus {
     pub(super) phase: String,
     pub(super) phase_reason: String,
+    pub(super) ready_instances: u32,
+    pub(super) current_primary: String,
+    pub(super) current_primary_timestamp: Option<Timestamp>,
     /// The image that the spec asks for.
     image: String,
-    pg_data_image_info: DataImage,
+    pub(super) pg_data_image_info: DataImage,
 }
 
 /// The image that last ran on the data.
 #[derive(Debug, Default, Deserialize)]
-#[serde(default)]
-struct DataImage {
+#[serde(default, rename_all = "camelCase")]
+pub(super) struct DataImage {
     image: String,
+    pub(super) major_version: Option<u64>,
 }
 
 impl ClusterStatus {

@@ -6,12 +6,13 @@ use serde_json::Value;
 
 use super::archive::Archive;
 use super::backups::BACKUPS;
+use super::resources::ClusterStatus;
 use crate::base::object::Object;
 use crate::model::inventory::backups::restored_copy::{is_since_creation, latest_copy};
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{condition, count, list, text, timestamp};
+use crate::model::inventory::objects::lenient::{condition, list, text, timestamp};
 use crate::operators::cnpg::CNPG;
 use crate::operators::{RequestedRestore, RestoreEnd, RestoreOrigin};
 
@@ -92,7 +93,8 @@ fn is_backup_of(evidence: &Evidence<'_>, copy: &Object, name: &str) -> bool {
 
 /// Whether a Cluster is up, which shows that its recovery succeeded.
 fn is_healthy(resource: &Value) -> bool {
-    text(resource, "/status/phase") == HEALTHY
+    let status = ClusterStatus::of(resource);
+    status.phase == HEALTHY
         && condition(resource, "Ready") == Some("True")
-        && count(resource, "/status/readyInstances").unwrap_or(0) > 0
+        && status.ready_instances > 0
 }

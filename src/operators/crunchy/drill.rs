@@ -6,9 +6,10 @@ use serde_json::{Value, json};
 
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::Object;
+use crate::operators::pgbackrest::status::Status;
 use crate::recover::Drill;
 use crate::recover::checks::POSTGRES_TABLES;
-use crate::recover::fields::{condition, items, merged, pick, time};
+use crate::recover::fields::{condition, items, merged, pick};
 use crate::recover::new_database::Replacement;
 use crate::recover::progress::{Instance, Progress, failure, text};
 use crate::recover::reason::Ending;
@@ -71,32 +72,31 @@ fn is_bucket(repo: &Value) -> bool {
 
 /// Returns the repository to restore from.
 fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<&Value> {
-    let settings = &cluster["spec"]["backups"]["pgbackrest"];
-    let status = &cluster["status"]["pgbackrest"];
-    let repos = || items(&settings["repos"]).filter(|repo| is_usable(repo));
-    let find = |name: &Value| repos().find(|repo| repo["name"] == *name);
-    let latest = items(&status["scheduledBackups"])
-        .map(|backup| (&backup["repo"], backup))
-        .chain([(&settings["manual"]["repoName"], &status["manualBackup"])])
-        .filter(|(_, backup)| backup["succeeded"].as_u64() > Some(0))
-        .filter_map(|(name, backup)| Some((find(name)?, backup)))
-        .max_by_key(|(_, backup)| time(&backup["completionTime"]));
-    if let Some((repo, _)) = latest {
+    let status = Status::of(cluster);
+    let repos =
+        || items(&cluster["spec"]["backups"]["pgbackrest"]["repos"]).filter(|repo| is_usable(repo));
+    let find = |name: &str| repos().find(|repo| repo["name"] == name);
+
+    let of_latest = status
+        .backups()
+        .filter(|(_, backup)| backup.has_succeeded())
+        .filter_map(|(_, backup)| Some((find(&backup.repo)?, backup.completion_time)))
+        .max_by_key(|(_, completed)| *completed);
+    if let Some((repo, _)) = of_latest {
         return Some(repo);
     }
-    let initial = items(&status["repos"])
-        .filter(|repo| repo["replicaCreateBackupComplete"] == true)
-        .find_map(|repo| find(&repo["name"]));
-    initial.or_else(|| repos().next())
+
+    let of_initial = status.with_initial_backup().find_map(find);
+    of_initial.or_else(|| repos().next())
 }
 
 /// Returns the `dataSource` that reads a bucket, with these settings for its Job. It needs nothing of the cluster that
 /// wrote there, so a drill proves the restore of a deleted one.
 fn from_bucket(spec: &Value, repo: &Value, job: &Value) -> Value {
     let settings = &spec["backups"]["pgbackrest"];
-    let own = repo["name"].as_str().unwrap_or_default();
+    let name = repo["name"].as_str().unwrap_or_default();
     let mut global = settings["global"].as_object().cloned().unwrap_or_default();
-    global.retain(|option, _| !option.starts_with("repo") || option.starts_with(own));
+    global.retain(|option, _| !option.starts_with("repo") || option.starts_with(name));
     let source = json!({"stanza": "db", "global": global, "configuration": settings["configuration"], "repo": pick(repo, &["azure", "gcs", "name", "s3"])});
     json!({"pgbackrest": merged(job.clone(), &source)})
 }
@@ -151,7 +151,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         json!({"postgresCluster": merged(job, &json!({"clusterName": restore.source.name, "repoName": repo["name"]}))})
     };
     let overrides = overrides.map(postgres::parameters);
-    let own = json!({
+    let of_scratch = json!({
         // Annotations carry cloud identities. Labels could match the source's Services.
         "metadata": pick(&source["metadata"], &["annotations"]),
         "config": merged(pick(&source["config"], &["files"]), &json!({"parameters": overrides})),
@@ -170,7 +170,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "dataSource": data_source,
     });
     Ok(Blueprint {
-        specs: vec![merged(pick(source, &COPIED), &own)],
+        specs: vec![merged(pick(source, &COPIED), &of_scratch)],
         claims,
         pod_labels: member_labels(&name, "scratch", "master"),
         job_labels: Some(json!({
@@ -222,8 +222,7 @@ fn member_labels(cluster: &str, instance_set: &str, role: &str) -> Value {
 fn pod_labels(cluster: &str, spec: &Value, _: &[Object]) -> Vec<Value> {
     let mut all = Vec::new();
     for (position, set) in items(&spec["instances"]).enumerate() {
-        let name = set["name"].as_str().filter(|name| !name.is_empty());
-        let name = name.map_or_else(|| format!("{position:02}"), str::to_owned);
+        let name = super::instance_sets::name_of(position, set);
         all.extend(["master", "replica"].map(|role| member_labels(cluster, &name, role)));
     }
     if spec["proxy"]["pgBouncer"].is_object() {
@@ -253,7 +252,7 @@ fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
     };
     let tablespace = |it: &Value| json!({"name": it["name"], "dataVolumeClaimSpec": claim(&it["dataVolumeClaimSpec"])});
     let tablespaces: Vec<Value> = items(&source["tablespaceVolumes"]).map(tablespace).collect();
-    let own = json!({
+    let of_scratch = json!({
         "name": "scratch",
         "replicas": 1,
         "affinity": pick(&source["affinity"], &["nodeAffinity"]),
@@ -262,7 +261,7 @@ fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
         "tablespaceVolumes": (!tablespaces.is_empty()).then_some(tablespaces),
     });
     let copied = pick(source, &["resources", "tolerations"]);
-    (merged(copied, &own), claims)
+    (merged(copied, &of_scratch), claims)
 }
 
 /// Returns a patch for a scratch cluster that has been terminating for `elapsed`, which changes every

@@ -2,6 +2,7 @@
 
 use crate::base::object::Object;
 use crate::operators::ManualBackup;
+use crate::operators::pgbackrest::status::Status;
 use crate::run::observed::BackupState;
 
 pub(super) const MANUAL_BACKUP: ManualBackup = ManualBackup {
@@ -12,20 +13,18 @@ pub(super) const MANUAL_BACKUP: ManualBackup = ManualBackup {
 };
 
 fn reported_state(database: &Object, name: &str) -> Option<BackupState> {
-    let backup = database.root().get("status").get("pgbackrest").get("manualBackup");
-    if backup.get("id").string() != Ok(Some(name)) {
-        return None;
+    let backup = Status::of(database.value()).manual_backup.filter(|job| job.id == name)?;
+
+    if let Some(finished) = backup.completion_time
+        && backup.has_succeeded()
+    {
+        return Some(BackupState::At { finished, own: true });
     }
-    let count = |field: &str| backup.get(field).integer().ok().flatten().unwrap_or(0);
-    let finished = backup.get("completionTime").string().ok().flatten();
-    Some(match finished.and_then(|it| it.parse().ok()) {
-        Some(finished) if count("succeeded") > 0 => BackupState::At { finished, own: true },
-        // `failed` counts pods, and the Job retries until it is finished.
-        _ if count("succeeded") == 0 && backup.get("finished").boolean() == Ok(Some(true)) => {
-            BackupState::Failed(
-                "the PostgresCluster reports that the manual backup failed".to_owned(),
-            )
-        }
-        Some(_) | None => BackupState::Running,
-    })
+
+    // The Job retries until it is finished.
+    if backup.finished == Some(true) && !backup.has_succeeded() {
+        let cause = "the PostgresCluster reports that the manual backup failed";
+        return Some(BackupState::Failed(cause.to_owned()));
+    }
+    Some(BackupState::Running)
 }

@@ -53,10 +53,7 @@ fn primary_only(cluster: &Object, claims: &[Value]) -> Value {
     let sets: Vec<&Value> =
         claims.iter().map(|claim| &claim["labels"][instance_sets::LABEL]).collect();
     let all = items(&cluster.value()["spec"]["instances"]).enumerate().map(|(position, set)| {
-        let name = set["name"]
-            .as_str()
-            .filter(|name| !name.is_empty())
-            .map_or_else(|| format!("{position:02}"), str::to_owned);
+        let name = instance_sets::name_of(position, set);
         merged(set.clone(), &json!({"name": name, "replicas": 1}))
     });
     all.filter(|set| sets.contains(&&set["name"])).collect()

@@ -134,7 +134,7 @@ fn writer(evidence: &Evidence<'_>, topology: Topology) -> Writer {
         Topology::Standalone if evidence.members.len() == 1 => {
             Writer::Known(evidence.members.clone())
         }
-        _ if primaries.is_empty() || !named.iter().all(present) => Writer::Untold { probable },
+        _ if primaries.is_empty() || !named.iter().all(present) => Writer::Unknown { probable },
         Topology::Standalone | Topology::Replication | Topology::Unknown => {
             Writer::Known(primaries)
         }

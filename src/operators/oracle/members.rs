@@ -100,7 +100,7 @@ fn writer(evidence: &Evidence<'_>) -> Writer {
         return Writer::Known(recorded);
     }
     let probable = labelled.first().or(recorded.first()).copied();
-    Writer::Untold { probable }
+    Writer::Unknown { probable }
 }
 
 /// Returns the role and state from a member's membership annotation.

@@ -2,6 +2,7 @@
 
 use serde_json::Value;
 
+use crate::base::words::quotable_error;
 use crate::model::inventory::BackupSchedule;
 use crate::model::inventory::backups::records::OperationSchema;
 use crate::model::inventory::database::Evidence;
@@ -38,6 +39,7 @@ pub(in crate::operators) fn not_ready(evidence: &Evidence<'_>) -> Option<String>
             "" => text(resource, "/status/message/0"),
             message => message,
         };
+        let message = quotable_error(message);
         let colon = if message.is_empty() { "" } else { ": " };
         return Some(format!("its state is \"{state}\"{colon}{message}"));
     }

@@ -192,7 +192,7 @@ fn backup_image<'a>(ctx: &DialectContext<'a>) -> Result<&'a str, BackupSkip> {
     let found = image::for_operator(ctx);
     found.ok_or_else(|| {
         let message = format!(
-            "spec.crVersion {:?}: {} has no backup image for this release (images.{KIND}); no backups are added",
+            "spec.crVersion {:?}: {} has no backup image for this release (images.{KIND})",
             version.unwrap_or_default(),
             ctx.defaults
         );

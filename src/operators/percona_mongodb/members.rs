@@ -151,7 +151,7 @@ fn writer(evidence: &Evidence<'_>, primaries: Vec<PodId>) -> Writer {
     let data = evidence.members().filter(|(_, pod)| is_electable(pod));
     let first = data.min_by_key(|(_, pod)| ordinal(pod));
     let probable = primaries.first().copied().or(first.map(|(id, _)| id));
-    Writer::Untold { probable }
+    Writer::Unknown { probable }
 }
 
 /// Whether a member can be elected. Arbiters hold no data, and hidden members are not candidates.

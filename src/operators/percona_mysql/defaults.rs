@@ -124,7 +124,7 @@ fn backup_image<'a>(ctx: &DialectContext<'a>) -> Result<&'a str, BackupSkip> {
     let found = image::for_server(ctx, server).next();
     found.ok_or_else(|| {
         let message = format!(
-            "spec.mysql.image {:?}: {} has no matching backup image (images.{KIND}); no backups are added",
+            "spec.mysql.image {:?}: {} has no matching backup image (images.{KIND})",
             server.unwrap_or_default(),
             ctx.defaults
         );

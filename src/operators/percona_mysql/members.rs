@@ -101,7 +101,7 @@ fn writer(evidence: &Evidence<'_>, labelled: Vec<PodId>) -> Writer {
     let stale = evidence.members().any(|(id, pod)| labelled.contains(&id) && !pod.healthy);
     if labelled.is_empty() || stale {
         let probable = labelled.first().copied();
-        return Writer::Untold { probable };
+        return Writer::Unknown { probable };
     }
     Writer::Known(labelled)
 }

@@ -89,9 +89,7 @@ fn unprotected_reason(object: &Object, _: &dyn ClusterLookup) -> Option<String> 
 fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
     if !ctx.schema.has("spec.backup.schedule[].storageName") {
         let version = &ctx.object.reference().version;
-        let message = format!(
-            "spec.backup: not in the CRD schema of version {version}; no backups are added"
-        );
+        let message = format!("spec.backup: not in the CRD schema of version {version}");
         return Err(BackupSkip::new(BackupSkipReason::Unknown, message));
     }
     let backup = ctx.spec().get("backup");
@@ -282,7 +280,7 @@ fn backup_image<'a>(ctx: &DialectContext<'a>) -> Result<&'a str, BackupSkip> {
             "spec.crVersion: releases before 1.18 need the backup image of that release, under a key such as \"1.17/8.0\"".to_owned()
         };
         let message = format!(
-            "{problem}: {} has no matching backup image (images.{KIND}); no backups are added",
+            "{problem}: {} has no matching backup image (images.{KIND})",
             ctx.defaults
         );
         BackupSkip::new(BackupSkipReason::Image, message)
@@ -330,7 +328,7 @@ fn build_schedule(
     let use_retention = supports_retention(ctx, "spec.backup.schedule", MIN_RETENTION_RELEASE)?;
     if !use_retention && !ctx.schema.has("spec.backup.schedule[].keep") {
         let message = "spec.backup.schedule: the CRD schema has neither retention nor keep, so backups would \
-         never be deleted; no backups are added";
+         never be deleted";
         return Err(BackupSkip::new(BackupSkipReason::Impossible, message));
     }
     if !use_retention {

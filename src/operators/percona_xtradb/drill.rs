@@ -1,15 +1,17 @@
 //! Restores a Percona XtraDB Cluster: an empty cluster is created first, and then a restore into it.
 
+use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::{Object, ObjectRef};
+use crate::base::words::quotable_error;
 use crate::model::inventory::{is_scratch_name, parse_major_minor};
 use crate::recover::Drill;
 use crate::recover::checks::MYSQL_TABLES;
-use crate::recover::fields::{items, merged, pick, time, with_access_mode};
-use crate::recover::progress::{Instance, Progress, failure, reported, text};
+use crate::recover::fields::{items, merged, pick, with_access_mode};
+use crate::recover::progress::{Instance, Progress, failure, reported};
 use crate::recover::reason::{Ending, UNSUPPORTED};
 use crate::recover::{Blueprint, Kind, Restore};
 
@@ -223,18 +225,34 @@ fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
     Some((restore, patch))
 }
 
+/// The status of a cluster or of its restore.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct Status {
+    state: String,
+    comments: String,
+    completed: Option<Timestamp>,
+}
+
+impl Status {
+    fn of(resource: &Value) -> Self {
+        Self::deserialize(&resource["status"]).unwrap_or_default()
+    }
+}
+
 fn progress(instance: &Instance, cluster: &Value) -> Progress {
-    let state = text(&cluster["status"]["state"]);
-    let Some(restore) = instance.objects.get(1).map(|object| &object.value()["status"]) else {
+    let Some(restore) = instance.objects.get(1) else {
         // The operator restores into the volume of a cluster that has started.
-        return match state.as_str() {
+        return match Status::of(cluster).state.as_str() {
             "ready" => Progress::NeedsObject,
-            _ => reported(CLUSTER.2, &state),
+            state => reported(CLUSTER.2, state),
         };
     };
-    match text(&restore["state"]).as_str() {
-        "Succeeded" => instance.ready_server((COMPONENT_LABEL, "pxc"), time(&restore["completed"])),
-        "Failed" => failure(&text(&restore["comments"])),
+
+    let restore = Status::of(restore.value());
+    match restore.state.as_str() {
+        "Succeeded" => instance.ready_server((COMPONENT_LABEL, "pxc"), restore.completed),
+        "Failed" => failure(&quotable_error(&restore.comments)),
         state => reported(RESTORE.2, state),
     }
 }

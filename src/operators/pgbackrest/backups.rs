@@ -3,9 +3,10 @@
 use jiff::Timestamp;
 use serde_json::Value;
 
+use super::status::{Job, Status};
 use crate::model::inventory::backups::records::CompletedOperation;
 use crate::model::inventory::database::evidence::Evidence;
-use crate::model::inventory::objects::lenient::{count, is_true, list, text, timestamp};
+use crate::model::inventory::objects::lenient::{list, text, timestamp};
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, EncryptionKey, Lack, LogArchive,
     RestorePoint, RunningBackup,
@@ -27,29 +28,13 @@ pub(crate) fn schedules(resource: &Value) -> Vec<BackupSchedule> {
     all.map(|schedule| BackupSchedule::new(&schedule, "")).collect()
 }
 
-/// Returns the backup jobs in the status, each with a description.
-fn jobs<'e>(evidence: &Evidence<'e>) -> Vec<(String, &'e Value)> {
-    let status = "/status/pgbackrest";
-    let scheduled = list(evidence.value(), &format!("{status}/scheduledBackups"));
-    let name = |it| format!("scheduled backup {}", text(it, "/cronJobName"));
-    let mut jobs: Vec<(String, &Value)> = scheduled.iter().map(|it| (name(it), it)).collect();
-    let manual = evidence.value().pointer(&format!("{status}/manualBackup"));
-    jobs.extend(manual.map(|it| (format!("manual backup {}", text(it, "/id")), it)));
-    jobs
-}
-
-fn restore<'e>(evidence: &Evidence<'e>) -> Option<(String, &'e Value)> {
-    let restore = evidence.value().pointer("/status/pgbackrest/restore")?;
-    Some((format!("restore {}", text(restore, "/id")), restore))
-}
-
 /// Returns the facts in the status of a PostgresCluster.
 pub(crate) fn facts(evidence: &Evidence<'_>, restores: &[CompletedOperation]) -> BackupFacts {
     let resource = evidence.value();
     let mut facts = evidence.backup_facts(restores);
     for (backup, repository) in backups(evidence) {
         if let Some(point) = facts.add(backup, BackupSource::Operator) {
-            locate(point, repository, resource);
+            locate(point, &repository, resource);
         }
     }
     let in_use = facts.points.iter().filter(|point| point.lack.is_none());
@@ -67,12 +52,14 @@ pub(in crate::operators) fn locate(point: &mut RestorePoint, name: &str, resourc
     if name.is_empty() || resource.is_null() {
         return;
     }
-    let find =
-        |pointer| list(resource, pointer).iter().find(|repository| repository["name"] == name);
+
     // The operator creates the stanza again after the location of a repository has changed.
+    let status = Status::of(resource);
     let has_moved =
-        find("/status/pgbackrest/repos").is_some_and(|status| status["stanzaCreated"] == false);
-    match find("/spec/backups/pgbackrest/repos").filter(|_| !has_moved) {
+        status.repos.iter().any(|repo| repo.name == name && repo.stanza_created == Some(false));
+    let mut repositories = list(resource, "/spec/backups/pgbackrest/repos").iter();
+
+    match repositories.find(|repository| repository["name"] == name && !has_moved) {
         Some(repository) => point.store = BackupStore::of(repository),
         None => point.lack = Some(Lack::Store(format!("the repository {name}"))),
     }
@@ -86,68 +73,50 @@ pub(in crate::operators) fn locate(point: &mut RestorePoint, name: &str, resourc
 
 /// Returns the successful backups in the status, each with its repository. The initial backup for
 /// creating replicas ended when its condition became true.
-fn backups<'e>(evidence: &Evidence<'e>) -> Vec<(CompletedOperation, &'e str)> {
-    let resource = evidence.value();
-    let mut conditions = list(resource, "/status/conditions").iter();
+fn backups(evidence: &Evidence<'_>) -> Vec<(CompletedOperation, String)> {
+    let status = Status::of(evidence.value());
+    let mut completed = Vec::new();
+
+    for (description, job) in status.backups().filter(|(_, job)| job.has_succeeded()) {
+        let backup = CompletedOperation { description, finished_at: job.completion_time };
+        completed.push((backup, job.repo.clone()));
+    }
+
+    let mut conditions = list(evidence.value(), "/status/conditions").iter();
     let created = conditions
         .find(|found| found["type"] == "PGBackRestReplicaCreate" && found["status"] == "True");
-    let initial = list(resource, "/status/pgbackrest/repos")
-        .iter()
-        .filter(|repo| is_true(repo, "/replicaCreateBackupComplete"))
-        .map(|repo| {
-            let name = text(repo, "/name");
-            let finished_at =
-                created.and_then(|condition| timestamp(condition, "/lastTransitionTime"));
-            (
-                CompletedOperation {
-                    description: format!("the initial backup in {name}"),
-                    finished_at,
-                },
-                name,
-            )
-        });
-    // Only the manual backup has an ID, and its repository is in the spec.
-    let repository = |job: &'e Value| match text(job, "/id") {
-        "" => text(job, "/repo"),
-        _ => text(resource, "/spec/backups/pgbackrest/manual/repoName"),
-    };
-    jobs(evidence)
-        .into_iter()
-        .filter_map(|(description, job)| Some((success((description, job))?, repository(job))))
-        .chain(initial)
-        .collect()
+    let finished_at = created.and_then(|condition| timestamp(condition, "/lastTransitionTime"));
+    for name in status.with_initial_backup() {
+        let description = format!("the initial backup in {name}");
+        completed.push((CompletedOperation { description, finished_at }, name.to_owned()));
+    }
+    completed
 }
 
 /// Returns the restore in the status, if it succeeded. Its start stands in for a missing
 /// completion time.
 pub(crate) fn restores(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
-    let dated = |(description, job)| {
-        let mut restore = success((description, job))?;
-        restore.finished_at = restore.finished_at.or(timestamp(job, "/startTime"));
-        Some(restore)
-    };
-    restore(evidence).and_then(dated).into_iter().collect()
-}
-
-/// Reads a Job that succeeded. `failed` counts the pods of earlier attempts.
-fn success((description, job): (String, &Value)) -> Option<CompletedOperation> {
-    (count(job, "/succeeded") > Some(0))
-        .then(|| CompletedOperation { description, finished_at: timestamp(job, "/completionTime") })
-}
-
-fn in_progress((description, job): (String, &Value)) -> Option<RunningBackup> {
-    (job["finished"] == false || count(job, "/active") > Some(0)).then(|| RunningBackup {
-        description: format!("{description} is running"),
-        started: timestamp(job, "/startTime"),
-    })
+    let restore = Status::of(evidence.value()).restore.filter(Job::has_succeeded);
+    Vec::from_iter(restore.map(|job| CompletedOperation {
+        description: format!("restore {}", job.id),
+        finished_at: job.completion_time.or(job.start_time),
+    }))
 }
 
 pub(crate) fn running_restore(evidence: &Evidence<'_>) -> Option<String> {
-    Some(in_progress(restore(evidence)?)?.description)
+    let restore = Status::of(evidence.value()).restore.filter(Job::is_running)?;
+    Some(format!("restore {} is running", restore.id))
 }
 
 pub(crate) fn running_backups(evidence: &Evidence<'_>) -> Vec<RunningBackup> {
-    jobs(evidence).into_iter().filter_map(in_progress).collect()
+    let status = Status::of(evidence.value());
+    let running = status.backups().filter(|(_, job)| job.is_running());
+    running
+        .map(|(description, job)| RunningBackup {
+            description: format!("{description} is running"),
+            started: job.start_time,
+        })
+        .collect()
 }
 
 /// Returns the state of the WAL archive. The status does not report it, but a backup succeeds only
@@ -156,11 +125,11 @@ fn log_archive(evidence: &Evidence<'_>, verified: Option<Timestamp>) -> LogArchi
     if !has_repository(evidence.value()) {
         return LogArchive::Off;
     }
-    let failed_since = |(_, job): &(String, &Value)| {
-        let failed = count(job, "/failed") > Some(0) && count(job, "/succeeded") <= Some(0);
-        failed && timestamp(job, "/startTime") > verified
-    };
-    match (jobs(evidence).into_iter().find(failed_since), verified) {
+
+    let status = Status::of(evidence.value());
+    let failed_since =
+        status.backups().find(|(_, job)| job.has_only_failed() && job.start_time > verified);
+    match (failed_since, verified) {
         (Some((description, _)), _) => LogArchive::Unknown(format!(
             "only a backup verifies its log archive, and {description} has failed"
         )),

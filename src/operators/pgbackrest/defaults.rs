@@ -22,10 +22,8 @@ pub(in crate::operators) fn build_section(
     let s3 = &ctx.defaults.spec.storage.s3;
     let endpoint = endpoint(ctx)?;
     let region = s3.region.as_deref().ok_or_else(|| {
-        let message = format!(
-            "storage.s3.region of {}: missing, and pgBackRest requires one; no backups are added",
-            ctx.defaults
-        );
+        let message =
+            format!("storage.s3.region of {}: missing, and pgBackRest requires one", ctx.defaults);
         BackupSkip::new(BackupSkipReason::Impossible, message)
     })?;
     ctx.check_storage_reachable()?;
@@ -88,10 +86,8 @@ fn endpoint(ctx: &DialectContext<'_>) -> Result<String, BackupSkip> {
         return Ok(format!("s3.{region}.amazonaws.com"));
     };
     let host = url.strip_prefix("https://").ok_or_else(|| {
-        let message = format!(
-            "storage.s3.endpointUrl {url:?} of {}: pgBackRest requires TLS; no backups are added",
-            ctx.defaults
-        );
+        let message =
+            format!("storage.s3.endpointUrl {url:?} of {}: pgBackRest requires TLS", ctx.defaults);
         BackupSkip::new(BackupSkipReason::Storage, message)
     })?;
     Ok(host.trim_end_matches('/').to_owned())

@@ -1,6 +1,7 @@
 //! pgBackRest, with which Crunchy's operator and Percona's operator for PostgreSQL take backups.
 
 pub(super) mod defaults;
+pub(super) mod status;
 pub(super) mod backups;
 
 use std::collections::BTreeSet;
@@ -12,6 +13,7 @@ use super::{
 };
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::{list, text};
+use status::Status;
 
 /// Annotations whose change starts a restore in place.
 pub(super) const RESTORE_ANNOTATIONS: &[&str] = &[
@@ -85,8 +87,7 @@ fn requested_restore(cluster: &Object) -> Option<&str> {
 
 /// Returns that ID, unless the restore has begun.
 fn pending_restore(cluster: &Object) -> Option<&str> {
-    requested_restore(cluster)
-        .filter(|id| cluster.value()["status"]["pgbackrest"]["restore"]["id"] != *id)
+    requested_restore(cluster).filter(|id| Status::of(cluster.value()).restore_id() != *id)
 }
 
 /// Whether a running cluster of pgBackRest falls to a `dataSource` that its latest restore was not from. Its operator then
@@ -98,8 +99,8 @@ fn gets_data_source(old: &Object, new: &Object) -> bool {
         (source["pgbackrest"].is_object() || source["postgresCluster"].is_object())
             && requested_restore(cluster).is_none()
     };
-    let last_restore = text(old.value(), "/status/pgbackrest/restore/id");
-    wants_source(new) && !wants_source(old) && !last_restore.starts_with("~pgo-bootstrap-")
+    let was_bootstrapped = Status::of(old.value()).restore_id().starts_with("~pgo-bootstrap-");
+    wants_source(new) && !wants_source(old) && !was_bootstrapped
 }
 
 pub(super) fn requested_store<'v>(request: &Value, spec: &'v Value) -> Option<&'v Value> {

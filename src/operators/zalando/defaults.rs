@@ -82,7 +82,7 @@ fn propose(ctx: &DialectContext<'_>) -> Result<Proposal, BackupSkip> {
     if ctx.override_field(ENABLE) != Some(&json!(true)) {
         let message = format!(
             "spec.{ENABLE}: {} does not declare that the operator has a bucket \
-             (overrides.{KIND}.{ENABLE}: true); no backups are added",
+             (overrides.{KIND}.{ENABLE}: true)",
             ctx.defaults
         );
         return Err(BackupSkip::new(BackupSkipReason::Storage, message));

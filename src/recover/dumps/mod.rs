@@ -88,7 +88,8 @@ impl DumpDrill {
             None => json!({"name": secret, "key": "password"}),
         };
 
-        let names_its_databases = download.as_ref().is_some_and(|own| own.names_its_databases);
+        let names_its_databases =
+            download.as_ref().is_some_and(|download| download.names_its_databases);
         let [engine, username, tls] = server.login;
         let sql = json!({
             "engine": engine, "username": username, "tls": tls,
@@ -159,7 +160,8 @@ pub(crate) fn default_drill(
         ..RestoreSpec::default()
     };
 
-    let of_operator = DatabaseOperator::of_database(group).and_then(|own| own.drill.as_ref());
+    let of_operator =
+        DatabaseOperator::of_database(group).and_then(|operator| operator.drill.as_ref());
     let tables_query = if let Some(drill) = of_operator {
         drill.tables_query
     } else {

@@ -76,7 +76,8 @@ pub(crate) fn find(wanted: &[String], all: &[Table]) -> Result<Vec<Table>, Strin
     let mut tables = Vec::new();
     for name in wanted {
         let matching = |is_same: fn(&str, &str) -> bool| -> Vec<&Table> {
-            let has_name = |table: &&Table| table.spellings().iter().any(|own| is_same(own, name));
+            let has_name =
+                |table: &&Table| table.spellings().iter().any(|spelling| is_same(spelling, name));
             all.iter().filter(has_name).collect()
         };
         let mut found = matching(|one, other| one == other);
@@ -99,30 +100,6 @@ pub(crate) fn find(wanted: &[String], all: &[Table]) -> Result<Vec<Table>, Strin
         }
     }
     Ok(tables)
-}
-
-/// Returns the database inside a server that a command is about: the one that the user has named, or else the
-/// application's, or else the only one.
-pub(crate) fn choose_database(
-    named: Option<&str>,
-    of_application: Option<&str>,
-    all: &[String],
-) -> Result<String, String> {
-    let exists = |name: &str| all.iter().any(|other| other == name);
-    let of_users: Vec<&str> =
-        all.iter().map(String::as_str).filter(|name| *name != "postgres").collect();
-    let listed = name_list(all.iter().map(String::as_str));
-
-    match (named, of_application, of_users.as_slice()) {
-        (Some(name), ..) if !exists(name) => {
-            Err(format!("it has no database {name:?}, only {listed}"))
-        }
-        (Some(name), ..) => Ok(name.to_owned()),
-        (None, Some(name), _) if exists(name) => Ok(name.to_owned()),
-        (None, _, [only]) => Ok((*only).to_owned()),
-        (None, _, []) => all.first().cloned().ok_or("it has no database".to_owned()),
-        (None, ..) => Err(format!("it has the databases {listed}; choose one with --database")),
-    }
 }
 
 /// Returns a name for a table beside the one of this name.
@@ -187,16 +164,6 @@ mod tests {
         {
             assert!(find(&[name.to_owned()], &all).unwrap_err().contains(cause), "{name}");
         }
-    }
-
-    #[test]
-    fn default_database_is_the_applications_and_never_a_guess() {
-        let all = ["billing", "postgres", "shop"].map(str::to_owned);
-        assert_eq!(choose_database(None, Some("shop"), &all).as_deref(), Ok("shop"));
-        assert_eq!(choose_database(Some("billing"), Some("shop"), &all).as_deref(), Ok("billing"));
-        assert_eq!(choose_database(None, Some("app"), &all[..2]).as_deref(), Ok("billing"));
-        assert!(choose_database(None, Some("app"), &all).unwrap_err().contains("--database"));
-        assert!(choose_database(Some("shpo"), None, &all).is_err());
     }
 
     #[test]

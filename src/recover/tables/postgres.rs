@@ -75,7 +75,8 @@ impl Catalogs<'_> {
                 !parts.contains(&entry.address) && OF_OTHER_TABLES.contains(&object.kind.as_str())
             };
             let inherited = entry.dependencies.iter().find_map(|id| blocked.get(id).copied());
-            if let Some(cause) = inherited.or(missing.filter(is_foreign).map(|own| &*own.identity))
+            if let Some(cause) =
+                inherited.or(missing.filter(is_foreign).map(|foreign| &*foreign.identity))
             {
                 blocked.insert(entry.id, cause);
             }
@@ -90,13 +91,14 @@ impl Catalogs<'_> {
                 && self.in_copy.contains_key(address)
                 && self.missing(*address).is_none()
         };
-        let own = (RELATIONS, table.oid);
-        if let Some(taken) = [own].iter().chain(&table.parts).find(|address| is_taken(address)) {
+        let of_table = (RELATIONS, table.oid);
+        if let Some(taken) = [of_table].iter().chain(&table.parts).find(|address| is_taken(address))
+        {
             let object = self.in_copy[taken];
             return Some(format!("the {} {} exists", object.kind, object.identity));
         }
 
-        let Some(entry) = self.entries.iter().find(|entry| entry.address == own) else {
+        let Some(entry) = self.entries.iter().find(|entry| entry.address == of_table) else {
             return Some("it belongs to an extension".to_owned());
         };
         let needed = *self.blocked(parts).get(&entry.id)?;

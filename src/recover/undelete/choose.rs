@@ -33,10 +33,10 @@ impl Planner<'_> {
         let mut exists = false;
         for record in self.records() {
             let present = self.found.get(&record.reference());
-            let present =
-                present.filter(|own| !own.is_terminating() && !self.found.loses_namespace());
-            resumed = resumed.or(present.and_then(|own| own.annotation(UNDELETED_FROM)));
-            if present.is_some_and(|own| own.uid() == Some(&record.uid)) {
+            let present = present
+                .filter(|resource| !resource.is_terminating() && !self.found.loses_namespace());
+            resumed = resumed.or(present.and_then(|resource| resource.annotation(UNDELETED_FROM)));
+            if present.is_some_and(|resource| resource.uid() == Some(&record.uid)) {
                 exists = true;
             } else {
                 deleted.push(record);
@@ -44,8 +44,10 @@ impl Planner<'_> {
         }
 
         let restored = deleted.iter().filter(|record| record.restored);
-        let brought_back: Vec<String> =
-            restored.flat_map(|record| &record.volumes).map(|own| own.volume.clone()).collect();
+        let brought_back: Vec<String> = restored
+            .flat_map(|record| &record.volumes)
+            .map(|recorded| recorded.volume.clone())
+            .collect();
         match self.request.uid.as_deref().or(resumed) {
             Some(uid) => deleted.retain(|record| record.uid == uid),
             None if deleted.iter().all(|record| record.restored) => {}
@@ -98,12 +100,14 @@ impl Planner<'_> {
             self.found.records.iter().filter(named).cloned().collect();
 
         let requests = self.found.deletions.iter();
-        for request in requests.filter(|own| own.namespace == *namespace && own.name == *name) {
+        for request in
+            requests.filter(|request| request.namespace == *namespace && request.name == *name)
+        {
             let is_first = all.is_empty();
             match all.iter_mut().find(|record| record.uid == request.uid) {
                 Some(record)
-                    if request.backup.as_ref().map(|own| own.time)
-                        >= record.backup.as_ref().map(|own| own.time) =>
+                    if request.backup.as_ref().map(|backup| backup.time)
+                        >= record.backup.as_ref().map(|backup| backup.time) =>
                 {
                     record.backup.clone_from(&request.backup);
                 }
@@ -127,8 +131,8 @@ impl Planner<'_> {
                 .zip(record.gone_at)
                 .and_then(|(start, end)| age_of(start.0, end.0));
             let has_older_data =
-                record.volumes.iter().any(|own| brought_back.contains(&own.volume));
-            let volumes = short_list(record.volumes.iter().map(|own| &own.volume));
+                record.volumes.iter().any(|recorded| brought_back.contains(&recorded.volume));
+            let volumes = short_list(record.volumes.iter().map(|recorded| &recorded.volume));
             let facts = [
                 Some(if position == 0 { "Deleted first" } else { "Deleted later" }.to_owned()),
                 record.created_at.map(|time| format!("created at {:.0}", time.0)),
@@ -165,11 +169,13 @@ impl Planner<'_> {
 
 fn of_request(request: DeletionRecord) -> DatabaseRecord {
     let cluster = request.backup.iter().flat_map(|backup| objects(&backup.manifests)).last();
-    let image = cluster.as_ref().and_then(|own| own.value()["spec"].get("imageName"));
-    let undelete = DatabaseOperator::of_kind(&request.kind).and_then(|own| own.undelete.as_ref());
+    let image = cluster.as_ref().and_then(|cluster| cluster.value()["spec"].get("imageName"));
+    let undelete =
+        DatabaseOperator::of_kind(&request.kind).and_then(|operator| operator.undelete.as_ref());
     let api_version = match (undelete, request.kind.as_str()) {
         (Some(undelete), _) => {
-            let of_backup = cluster.as_ref().and_then(|own| own.value()["apiVersion"].as_str());
+            let of_backup =
+                cluster.as_ref().and_then(|cluster| cluster.value()["apiVersion"].as_str());
             undelete.api_version.or(of_backup).unwrap_or_default()
         }
         (None, "Deployment" | "StatefulSet") => "apps/v1",
@@ -201,11 +207,12 @@ pub(super) fn volume_by_name(record: &DatabaseRecord, volume: &Object) -> Option
     let member = claim.trim_end_matches("-wal");
     let (stem, _) = member.rsplit_once('-').filter(|(_, serial)| serial.parse::<u32>().is_ok())?;
     let undelete = Undelete::of(&record.reference().group);
-    let metadata = if let Some(claim_metadata) = undelete.and_then(|own| own.claim_metadata) {
-        claim_metadata(&record.name, claim, member)?
-    } else {
-        stem.ends_with(&format!("-{}", record.name)).then(|| json!({}))?
-    };
+    let metadata =
+        if let Some(claim_metadata) = undelete.and_then(|undelete| undelete.claim_metadata) {
+            claim_metadata(&record.name, claim, member)?
+        } else {
+            stem.ends_with(&format!("-{}", record.name)).then(|| json!({}))?
+        };
     Some(RecordedVolume {
         claim: claim.to_owned(),
         volume: volume.reference().name.clone(),

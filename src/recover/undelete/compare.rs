@@ -83,13 +83,14 @@ pub(crate) struct Comparison<'c>(Vec<(Control, &'c str)>);
 /// Returns what the pod of a reading has reported, once it has ended.
 pub(crate) fn report(pod: &Object) -> Option<&str> {
     let mut containers = items(&pod.value()["status"]["containerStatuses"]);
-    let ending = containers.find(|own| own["name"] == CONTAINER)?["state"].get("terminated")?;
+    let ending =
+        containers.find(|container| container["name"] == CONTAINER)?["state"].get("terminated")?;
     Some(ending["message"].as_str().unwrap_or_default())
 }
 
 /// Whether a claim has the data directory. The other claims of a member have its log or its tablespaces.
-fn has_data(own: &Remaining<'_>, record: &DatabaseRecord) -> bool {
-    let (member, claim) = (&own.recorded.member, &own.recorded.claim);
+fn has_data(remaining: &Remaining<'_>, record: &DatabaseRecord) -> bool {
+    let (member, claim) = (&remaining.recorded.member, &remaining.recorded.claim);
     let is_only_claim = record.volumes.iter().filter(|other| other.member == *member).count() == 1;
     let names = [
         member.clone(),
@@ -119,8 +120,10 @@ impl<'p> Planner<'p> {
         let readings: Vec<Reading<'p>> = remains
             .volumes
             .iter()
-            .filter(|own| members.contains(&own.recorded.member.as_str()) && has_data(own, record))
-            .map(|own| self.reading(own, pod.clone(), record))
+            .filter(|remaining| {
+                members.contains(&remaining.recorded.member.as_str()) && has_data(remaining, record)
+            })
+            .map(|remaining| self.reading(remaining, pod.clone(), record))
             .collect();
         if readings.is_empty() {
             return Err(Refusal::invalid("no member has all of its volumes left"));
@@ -130,20 +133,20 @@ impl<'p> Planner<'p> {
 
     fn reading(
         self,
-        own: &'p Remaining<'p>,
+        remaining: &'p Remaining<'p>,
         mut spec: Value,
         record: &DatabaseRecord,
     ) -> Reading<'p> {
-        let claim = &own.recorded.claim;
+        let claim = &remaining.recorded.claim;
         let name = format!("{INSPECTION_PREFIX}{claim}");
         let has_claim = self.found.claim(claim).is_some_and(|present| {
             let stays = !is_going(present, record) && !self.found.loses_namespace();
-            stays && present.value()["spec"]["volumeName"] == own.recorded.volume
+            stays && present.value()["spec"]["volumeName"] == remaining.recorded.volume
         });
 
         let mut steps = vec![restore_namespace(record), Step::ClearClaim(claim.clone())];
         if !has_claim {
-            steps.extend(own.binding(&name, json!({}), record));
+            steps.extend(remaining.binding(&name, json!({}), record));
         }
 
         let mount = json!({"name": "volume", "mountPath": "/volume", "readOnly": true});
@@ -163,7 +166,7 @@ impl<'p> Planner<'p> {
             "metadata": {"name": name, "namespace": record.namespace, "annotations": annotations},
             "spec": merged(spec, &own_settings),
         });
-        Reading { member: &own.recorded.member, claim, steps, pod }
+        Reading { member: &remaining.recorded.member, claim, steps, pod }
     }
 
     /// Returns the member that was the primary of the last timeline, and the command that starts from it.
@@ -178,7 +181,9 @@ impl<'p> Planner<'p> {
         };
         let command = self.request.command(&record.uid, command!("--primary {}", member));
 
-        let leads = |own: &&(Control, &str)| own.0.was_primary && own.0.timeline == newest.timeline;
+        let leads = |member: &&(Control, &str)| {
+            member.0.was_primary && member.0.timeline == newest.timeline
+        };
         if comparison.0.iter().filter(leads).count() != 1
             || remains.volumes.len() < record.volumes.len()
         {
@@ -224,7 +229,8 @@ impl<'c> Comparison<'c> {
     /// Says what it means that this member led last.
     pub(crate) fn conclusion(&self, member: &str) -> String {
         let mut text = format!("{member} was the primary of the last timeline.");
-        let replaced = self.0.iter().find(|(own, other)| own.was_primary && *other != member);
+        let replaced =
+            self.0.iter().find(|(control, other)| control.was_primary && *other != member);
         if let Some((_, replaced)) = replaced {
             text = format!(
                 "{text} It took over from {replaced}. Any write that {replaced} had not replicated by then is only on its own volume, which stays as it is."

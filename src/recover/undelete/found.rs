@@ -79,7 +79,8 @@ impl Found {
 
         let stays = |need: &Need| {
             let present = self.named("", need.kind, &need.name);
-            self.unreadable.contains(need) || present.is_some_and(|own| !is_going(own, record))
+            self.unreadable.contains(need)
+                || present.is_some_and(|object| !is_going(object, record))
         };
         needs.into_iter().filter(|need| !stays(need)).collect()
     }

@@ -94,7 +94,7 @@ impl Planner<'_> {
             format!("The volumes of {name} are ready for it, and it does not run yet.")
         };
 
-        for removed in record.removed.iter().filter(|own| !went_with_it(own, record)) {
+        for removed in record.removed.iter().filter(|removed| !went_with_it(removed, record)) {
             if let Some(object) = removed.object() {
                 steps.push(Advice::from(format!(
                     "If you need {}, apply it again. It was deleted earlier, at {:.0}.",
@@ -127,8 +127,10 @@ impl Planner<'_> {
 
         let workloads = WORKLOADS.iter().flat_map(|kind| self.found.all("apps", kind));
         let restarts = workloads
-            .filter(|own| {
-                own.controller().is_none() && !own.is("apps", "ReplicaSet") && reads_login(own)
+            .filter(|workload| {
+                workload.controller().is_none()
+                    && !workload.is("apps", "ReplicaSet")
+                    && reads_login(workload)
             })
             .map(|workload| command!("kubectl rollout restart").object(workload.reference()));
         Some(Advice::from(purpose).with_commands(restarts))
@@ -138,7 +140,8 @@ impl Planner<'_> {
     fn start_steps(self, plan: &Plan<'_>) -> Vec<Advice> {
         let record = plan.record;
         let resource = record.resource();
-        let spec = resource.as_ref().map(|own| own.value()["spec"].clone()).unwrap_or_default();
+        let spec =
+            resource.as_ref().map(|resource| resource.value()["spec"].clone()).unwrap_or_default();
         let step = match DatabaseOperator::of_kind(&record.kind) {
             Some(operator) => (operator.data.restart.step)(&spec),
             None if plan.has_rule => None,
@@ -163,8 +166,8 @@ impl Planner<'_> {
             let cause = if plan.has_rule {
                 "Some members will start empty".to_owned()
             } else {
-                let system =
-                    DatabaseOperator::of_kind(&record.kind).map_or(&*record.engine, |own| own.name);
+                let system = DatabaseOperator::of_kind(&record.kind)
+                    .map_or(&*record.engine, |operator| operator.name);
                 format!("firebreak has no rule for which member starts first with {system}")
             };
             let primary = record
@@ -210,10 +213,11 @@ fn deployment_step(plan: &Plan<'_>) -> Option<Advice> {
         return Some(Advice::run(purpose, resume));
     }
 
-    let is_from_helm = resource.as_ref().is_some_and(|own| own.annotation(HELM_RELEASE).is_some());
+    let is_from_helm =
+        resource.as_ref().is_some_and(|resource| resource.annotation(HELM_RELEASE).is_some());
     match &plan.starter {
         Starter::Helm(release) => {
-            let chart = resource.as_ref().and_then(|own| own.label("helm.sh/chart"));
+            let chart = resource.as_ref().and_then(|resource| resource.label("helm.sh/chart"));
             let chart = chart.unwrap_or("that it had");
             Some(Advice::run(
                 format!("Install the release again, with the chart {chart} and its old values:"),
@@ -221,8 +225,8 @@ fn deployment_step(plan: &Plan<'_>) -> Option<Advice> {
             ))
         }
         Starter::User | Starter::UserWithValues => {
-            let own = format!("{} {}", record.kind, record.name);
-            let owner = record.operated_by.as_ref().unwrap_or(&own);
+            let described = format!("{} {}", record.kind, record.name);
+            let owner = record.operated_by.as_ref().unwrap_or(&described);
             Some(format!("Apply the manifest of {owner}, with the same names, and the same sizes of volumes.").into())
         }
         Starter::Firebreak if is_from_helm => Some(

@@ -45,9 +45,9 @@ impl Plan<'_> {
 
         let operator = DatabaseOperator::of_kind(&record.kind);
         let may_be_passwords = |need: &Need| need.kind == "Secret" && need.purpose != Purpose::Key;
-        let of_operator = operator.and_then(|own| own.data.restart.password_reset);
+        let of_operator = operator.and_then(|operator| operator.data.restart.password_reset);
         // The operators whose databases firebreak creates write the passwords of their Secrets into the database.
-        let sets_passwords = operator.is_some_and(|own| own.undelete.is_some());
+        let sets_passwords = operator.is_some_and(|operator| operator.undelete.is_some());
         if self.source == Source::Volumes
             && !sets_passwords
             && self.missing.iter().any(may_be_passwords)
@@ -131,10 +131,11 @@ impl<'p> Planner<'p> {
     /// Returns the claims that are in the way of a volume which goes to the first member.
     fn claims_in_the_way(self, plan: &Plan<'_>) -> Vec<&'p Object> {
         let moving = plan.bindings.iter().filter(|binding| {
-            binding.claim != binding.own.recorded.claim && binding.own.holder() != binding.claim
+            binding.claim != binding.volume.recorded.claim
+                && binding.volume.holder() != binding.claim
         });
         moving
-            .flat_map(|binding| [&binding.claim, &binding.own.recorded.claim])
+            .flat_map(|binding| [&binding.claim, &binding.volume.recorded.claim])
             .filter_map(|name| self.found.claim(name))
             .filter(|claim| !is_going(claim, plan.record))
             .collect()

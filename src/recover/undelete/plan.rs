@@ -68,13 +68,13 @@ pub(super) enum Starter {
 
 /// A volume, and the claim that gets it.
 pub(super) struct Binding<'p> {
-    pub(super) own: &'p Remaining<'p>,
+    pub(super) volume: &'p Remaining<'p>,
     pub(super) claim: String,
 }
 
 impl<'p> Binding<'p> {
-    fn unchanged(own: &'p Remaining<'p>) -> Self {
-        Self { own, claim: own.recorded.claim.clone() }
+    fn unchanged(volume: &'p Remaining<'p>) -> Self {
+        Self { volume, claim: volume.recorded.claim.clone() }
     }
 }
 
@@ -95,10 +95,10 @@ impl<'p> Planner<'p> {
     }
 
     fn source(self, remains: &Remains<'_>) -> Result<Source, Refusal> {
-        let begun = if remains.volumes.iter().any(|own| own.is_rebound) {
+        let begun = if remains.volumes.iter().any(|volume| volume.is_rebound) {
             Some(Source::Volumes)
         } else if self.is_resumed(remains.record)
-            && remains.volumes.iter().all(|own| !own.is_claimed)
+            && remains.volumes.iter().all(|volume| !volume.is_claimed)
         {
             Some(Source::Backup)
         } else {
@@ -117,14 +117,17 @@ impl<'p> Planner<'p> {
 
     /// Returns the member that the user, or an earlier run, has chosen to start from.
     fn chosen_member(self, remains: &'p Remains<'p>) -> Result<Option<&'p str>, Refusal> {
-        let mut rebound =
-            remains.volumes.iter().filter(|own| own.is_rebound && !own.recorded.member.is_empty());
-        let moved = rebound.clone().find(|own| own.holder() != own.recorded.claim);
+        let mut rebound = remains
+            .volumes
+            .iter()
+            .filter(|volume| volume.is_rebound && !volume.recorded.member.is_empty());
+        let moved = rebound.clone().find(|volume| volume.holder() != volume.recorded.claim);
         // Under the other rules, an earlier run may only have been interrupted after its first member.
         let binds_one =
             matches!(remains.rule(), Some(StartRule::PrimaryAlone | StartRule::PrimaryFirst));
-        let earlier =
-            moved.or(rebound.next().filter(|_| binds_one)).map(|own| own.recorded.member.as_str());
+        let earlier = moved
+            .or(rebound.next().filter(|_| binds_one))
+            .map(|volume| volume.recorded.member.as_str());
 
         let Some(chosen) = self.request.primary.as_deref() else { return Ok(earlier) };
         let whole = remains.whole_members();
@@ -162,13 +165,15 @@ impl<'p> Planner<'p> {
             }
             Start::AfterComparison => return Ok(Next::Compare),
             Start::Alone(member) => {
-                bindings
-                    .retain(|binding| ["", member].contains(&binding.own.recorded.member.as_str()));
+                bindings.retain(|binding| {
+                    ["", member].contains(&binding.volume.recorded.member.as_str())
+                });
                 // A StatefulSet that firebreak does not create starts with its first member.
                 if starter != Starter::Firebreak && remains.rule() != Some(StartRule::PrimaryAlone)
                 {
-                    for binding in
-                        bindings.iter_mut().filter(|own| !own.own.recorded.member.is_empty())
+                    for binding in bindings
+                        .iter_mut()
+                        .filter(|binding| !binding.volume.recorded.member.is_empty())
                     {
                         binding.claim = as_first(&binding.claim, record);
                     }
@@ -277,8 +282,8 @@ pub(super) fn objects_of_backup(record: &DatabaseRecord) -> impl Iterator<Item =
 fn starter(record: &DatabaseRecord, start: &Start, rule: Option<StartRule>) -> Starter {
     let resource = record.resource();
     // firebreak creates the resources of operators by itself, because their first member needs more than its claim.
-    if let Some(workload) =
-        resource.filter(|own| own.reference().group == "apps" && record.operated_by.is_none())
+    if let Some(workload) = resource
+        .filter(|resource| resource.reference().group == "apps" && record.operated_by.is_none())
     {
         if let Some(deployer) = Deployer::of(&workload) {
             return Starter::Sync(deployer);
@@ -304,7 +309,11 @@ pub(super) fn went_with_it(removed: &RemovedObject, record: &DatabaseRecord) -> 
 }
 
 fn removed_with_it(record: &DatabaseRecord) -> impl Iterator<Item = Object> {
-    record.removed.iter().filter(|own| went_with_it(own, record)).filter_map(RemovedObject::object)
+    record
+        .removed
+        .iter()
+        .filter(|removed| went_with_it(removed, record))
+        .filter_map(RemovedObject::object)
 }
 
 /// Returns its poolers, schedules and the like.
@@ -326,8 +335,8 @@ fn prepared(
             }
             "Deployment" | "Service" | "StatefulSet" => json!({}),
             kind => {
-                if let Some(spec) =
-                    Undelete::all().find_map(|own| (own.prepare)(kind, source == Source::Volumes))
+                if let Some(spec) = Undelete::all()
+                    .find_map(|undelete| (undelete.prepare)(kind, source == Source::Volumes))
                 {
                     spec
                 } else {
@@ -344,7 +353,7 @@ fn prepared(
             && let Some(backup) = record
                 .backup
                 .as_ref()
-                .filter(|own| own.threat.is_none() && !own.manifests.is_empty())
+                .filter(|backup| backup.threat.is_none() && !backup.manifests.is_empty())
         {
             // The objects that recorded its backups may have gone with its namespace.
             patch["metadata"]["annotations"][LAST_BACKUP] = json!(backup.time);
@@ -380,7 +389,8 @@ impl<'p> Plan<'p> {
             source: Source::Volumes,
             start: Start::All,
             starter: Starter::AlreadyCreated,
-            spare: remains.volumes.iter().filter(|own| !own.is_claimed).count() - unbound.len(),
+            spare: remains.volumes.iter().filter(|volume| !volume.is_claimed).count()
+                - unbound.len(),
             bindings: unbound.into_iter().map(Binding::unchanged).collect(),
             objects: prepared(complete, record, Source::Volumes)?,
             left_out: left_out_of(companions(record), &record.left_out),

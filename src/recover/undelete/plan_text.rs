@@ -25,15 +25,15 @@ impl Plan<'_> {
             lines.insert(0, note.to_owned());
         }
 
-        for Binding { own, claim } in &self.bindings {
-            let purpose = if *claim == own.recorded.claim {
+        for Binding { volume, claim } in &self.bindings {
+            let purpose = if *claim == volume.recorded.claim {
                 String::new()
             } else {
-                format!(", so that the data of {} starts first", own.recorded.member)
+                format!(", so that the data of {} starts first", volume.recorded.member)
             };
             lines.push(format!(
                 "  bind the volume {} to the claim {claim}{purpose}",
-                own.recorded.volume
+                volume.recorded.volume
             ));
         }
         for object in self.objects.iter().map(Object::reference) {
@@ -44,7 +44,11 @@ impl Plan<'_> {
             }
         }
         if let (Start::Alone(member), Starter::Firebreak) = (&self.start, &self.starter)
-            && self.record.volumes.iter().any(|own| !["", member].contains(&own.member.as_str()))
+            && self
+                .record
+                .volumes
+                .iter()
+                .any(|volume| !["", member].contains(&volume.member.as_str()))
         {
             lines.push(format!("  start {member} first, and let the other members copy it"));
         }

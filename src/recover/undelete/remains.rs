@@ -51,7 +51,9 @@ pub(crate) fn needs_of_record(record: &DatabaseRecord) -> BTreeSet<Need> {
 
 /// Returns the name that a member, or its claim, would have as the first one of its StatefulSet.
 pub(super) fn as_first(name: &str, record: &DatabaseRecord) -> String {
-    let start = record.resource().and_then(|own| own.value()["spec"]["ordinals"]["start"].as_u64());
+    let start = record
+        .resource()
+        .and_then(|resource| resource.value()["spec"]["ordinals"]["start"].as_u64());
     match split_ordinal(name) {
         Some((stem, _)) => format!("{stem}-{}", start.unwrap_or(0)),
         None => name.to_owned(),
@@ -96,8 +98,10 @@ fn key_of(volume: &Object) -> Option<Need> {
 impl<'p> Planner<'p> {
     /// Returns all that a plan for this record may need, from either source.
     pub(crate) fn needs_to_read(self, record: &DatabaseRecord) -> BTreeSet<Need> {
-        let volumes =
-            record.volumes.iter().filter_map(|own| self.found.named("", VOLUME, &own.volume));
+        let volumes = record
+            .volumes
+            .iter()
+            .filter_map(|recorded| self.found.named("", VOLUME, &recorded.volume));
         let mut needs = needs_of_record(record);
         needs.extend(volumes.filter_map(key_of));
         needs.extend(objects_of_backup(record).flat_map(|object| Need::all_of(&object)));
@@ -148,8 +152,8 @@ impl<'p> Planner<'p> {
             return None;
         }
 
-        let claim = self.found.claim(claim_name).filter(|own| {
-            !is_going(own, record) && own.value()["spec"]["volumeName"] == recorded.volume
+        let claim = self.found.claim(claim_name).filter(|claim| {
+            !is_going(claim, record) && claim.value()["spec"]["volumeName"] == recorded.volume
         });
         let is_reclaimed = spec["persistentVolumeReclaimPolicy"] != "Retain"
             && volume.value()["status"]["phase"] != "Available";
@@ -160,7 +164,7 @@ impl<'p> Planner<'p> {
         let is_inspected = holder_name != claim_name;
         let is_reserved = holder.is_object() && holder["uid"].is_null() && !is_inspected;
         let is_rebound = is_reserved
-            || claim.is_some_and(|own| own.annotation(UNDELETED_FROM) == Some(&record.uid));
+            || claim.is_some_and(|claim| claim.annotation(UNDELETED_FROM) == Some(&record.uid));
         let has_other_uid = holder["uid"].as_str().is_some_and(|uid| uid != recorded.claim_uid);
         let was_reused = has_other_uid && !is_rebound && !is_inspected;
         Some(Remaining { recorded, is_claimed: claim.is_some(), is_rebound, was_reused, volume })
@@ -169,7 +173,7 @@ impl<'p> Planner<'p> {
 
 impl<'r> Remains<'r> {
     fn is_left(&self, volume: &RecordedVolume) -> bool {
-        self.volumes.iter().any(|own| own.recorded == volume)
+        self.volumes.iter().any(|remaining| remaining.recorded == volume)
     }
 
     /// Returns each member, and whether all of its volumes are left.
@@ -194,7 +198,7 @@ impl<'r> Remains<'r> {
         let record = self.record;
 
         // A database that has run on these volumes since may have failed over.
-        let has_run_since = record.restored || self.volumes.iter().any(|own| own.was_reused);
+        let has_run_since = record.restored || self.volumes.iter().any(|volume| volume.was_reused);
         let last_seen =
             record.primary.as_deref().filter(|_| record.primary_is_final && !has_run_since);
         Layout::of_record(record, record.resource().as_ref())
@@ -231,7 +235,8 @@ impl<'r> Remains<'r> {
         }
         lines.push(format!("  backup:  {}", describe_backup(record)));
         for volume in record.volumes.iter().filter(|volume| !self.is_left(volume)) {
-            if let Some((_, cause)) = self.unusable.iter().find(|(own, _)| *own == volume) {
+            if let Some((_, cause)) = self.unusable.iter().find(|(unusable, _)| *unusable == volume)
+            {
                 lines.push(format!("  the volume {} of {} {cause}", volume.volume, volume.claim));
             } else if volume.retained && !volume.disk.is_empty() {
                 lines.push(format!(
@@ -253,8 +258,8 @@ impl<'r> Remains<'r> {
             .record
             .volumes
             .iter()
-            .filter(|own| !self.is_left(own))
-            .map(|own| &own.claim)
+            .filter(|volume| !self.is_left(volume))
+            .map(|volume| &volume.claim)
             .collect();
         let left = if gone.is_empty() {
             format!("{count} of {count} are left")

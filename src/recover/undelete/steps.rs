@@ -1,5 +1,5 @@
 //! The writes that bring a database back, in order. The claims come before the resource, which would otherwise start
-//! empty. Whoever carries a step out first looks whether an earlier run has done so.
+//! empty. Each step is skipped if an earlier run has done it.
 
 use serde_json::{Value, json};
 
@@ -32,7 +32,7 @@ pub(crate) enum Step {
     /// Creates a claim, and waits until it has the volume that it names.
     Bind(Value),
     Create(Value),
-    /// Creates the database itself, which nobody else may have done meanwhile.
+    /// Creates the database itself. It fails if another client has done so meanwhile.
     CreateResource(Value),
     WaitUntilReady(ObjectRef),
     /// Patches a resource that still has the annotation [`PRIMARY_ONLY`].
@@ -95,13 +95,15 @@ impl Remaining<'_> {
     fn claim_spec(&self) -> Value {
         let volume = &self.volume.value()["spec"];
         let old: Value = serde_json::from_str(&self.recorded.manifest).unwrap_or_default();
-        let own = json!({
+        let of_volume = json!({
             "volumeName": self.recorded.volume,
             "storageClassName": volume["storageClassName"].as_str().unwrap_or_default(),
             "resources": {"requests": volume["capacity"]},
         });
-        let spec =
-            merged(pick(volume, &["accessModes", "volumeAttributesClassName", "volumeMode"]), &own);
+        let spec = merged(
+            pick(volume, &["accessModes", "volumeAttributesClassName", "volumeMode"]),
+            &of_volume,
+        );
         merged(spec, &pick(&old["spec"], &["accessModes", "resources", "selector"]))
     }
 }
@@ -119,14 +121,15 @@ fn primary_only(resource: &Object, plan: &Plan<'_>) -> Option<Value> {
     }
     let first = Undelete::of_resource(resource)?.primary_first.as_ref()?;
     let claims: Vec<Value> =
-        plan.bindings.iter().map(|binding| binding.own.claim_metadata()).collect();
+        plan.bindings.iter().map(|binding| binding.volume.claim_metadata()).collect();
     Some(json!({first.field: (first.only)(resource, &claims)}))
 }
 
 pub(super) fn restore_namespace(record: &DatabaseRecord) -> Step {
     let recorded = objects(&record.manifests).find(|object| object.is("", "Namespace"));
-    let metadata = recorded
-        .map_or(json!({}), |own| pick(&own.value()["metadata"], &["annotations", "labels"]));
+    let metadata = recorded.map_or(json!({}), |namespace| {
+        pick(&namespace.value()["metadata"], &["annotations", "labels"])
+    });
     let metadata = merged(metadata, &json!({"name": record.namespace}));
     Step::RestoreNamespace(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata}))
 }
@@ -158,7 +161,9 @@ pub(crate) fn first_backup(schedule: &Object, record: &DatabaseRecord) -> Option
 impl Plan<'_> {
     pub(crate) fn steps(&self) -> Vec<Step> {
         let mut steps = vec![restore_namespace(self.record)];
-        steps.extend(self.record.volumes.iter().map(|own| Step::ClearClaim(own.claim.clone())));
+        steps.extend(
+            self.record.volumes.iter().map(|volume| Step::ClearClaim(volume.claim.clone())),
+        );
         steps.extend(self.claim_steps());
 
         // A backup that starts before the database is ready fails.
@@ -177,20 +182,20 @@ impl Plan<'_> {
 
     fn claim_steps(&self) -> Vec<Step> {
         let undelete = Undelete::of(&self.record.reference().group);
-        let primary_labels = undelete.map(|own| own.primary_labels).unwrap_or_default();
+        let primary_labels = undelete.map(|undelete| undelete.primary_labels).unwrap_or_default();
         let is_handed_over = matches!(self.starter, Starter::Helm(_) | Starter::Sync(_));
 
         let mut steps = Vec::new();
         for binding in &self.bindings {
-            if is_handed_over && binding.own.is_deployed() {
-                steps.push(binding.own.reservation(&binding.claim));
+            if is_handed_over && binding.volume.is_deployed() {
+                steps.push(binding.volume.reservation(&binding.claim));
                 continue;
             }
-            let mut metadata = binding.own.claim_metadata();
+            let mut metadata = binding.volume.claim_metadata();
             for &(key, value) in primary_labels {
                 metadata = merged(metadata, &json!({"labels": {key: value}}));
             }
-            steps.extend(binding.own.binding(&binding.claim, metadata, self.record));
+            steps.extend(binding.volume.binding(&binding.claim, metadata, self.record));
         }
         steps
     }

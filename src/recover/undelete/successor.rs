@@ -29,19 +29,22 @@ fn volume_name(claim: &Object) -> Option<&str> {
 
 fn is_owned_by(claim: &Object, owner: Option<&Object>) -> bool {
     let mut owners = items(&claim.value()["metadata"]["ownerReferences"]);
-    owner.is_some_and(|owner| owners.any(|own| own["uid"].as_str() == owner.uid()))
+    owner.is_some_and(|owner| owners.any(|reference| reference["uid"].as_str() == owner.uid()))
 }
 
 /// Returns the volumes without which a database that runs on some of its old ones cannot start. Returns `None` if it
 /// has none of them.
 fn unbound_volumes<'r>(remains: &'r Remains<'r>) -> Option<Vec<&'r Remaining<'r>>> {
-    let of_members = || remains.volumes.iter().filter(|own| !own.recorded.member.is_empty());
-    let in_use: BTreeSet<&str> =
-        of_members().filter(|own| own.is_claimed).map(|own| own.recorded.member.as_str()).collect();
+    let of_members = || remains.volumes.iter().filter(|volume| !volume.recorded.member.is_empty());
+    let in_use: BTreeSet<&str> = of_members()
+        .filter(|volume| volume.is_claimed)
+        .map(|volume| volume.recorded.member.as_str())
+        .collect();
     if in_use.is_empty() {
         return None;
     }
-    let is_moved = of_members().any(|own| own.is_claimed && own.holder() != own.recorded.claim);
+    let is_moved =
+        of_members().any(|volume| volume.is_claimed && volume.holder() != volume.recorded.claim);
     let others_copy = match remains.rule() {
         Some(StartRule::Together | StartRule::TogetherAfterFirst | StartRule::NamedPrimary) => {
             is_moved
@@ -49,9 +52,9 @@ fn unbound_volumes<'r>(remains: &'r Remains<'r>) -> Option<Vec<&'r Remaining<'r>
         Some(StartRule::PrimaryAlone | StartRule::PrimaryFirst) => true,
         None => in_use.len() == 1,
     };
-    let needed =
-        of_members().filter(|own| !others_copy || in_use.contains(own.recorded.member.as_str()));
-    Some(needed.filter(|own| !own.is_claimed).collect())
+    let needed = of_members()
+        .filter(|volume| !others_copy || in_use.contains(volume.recorded.member.as_str()));
+    Some(needed.filter(|volume| !volume.is_claimed).collect())
 }
 
 fn exists_again(present: &Object) -> Advice {
@@ -76,18 +79,19 @@ fn exists_again(present: &Object) -> Advice {
 fn mounts_old_claim(pod: &Object, record: &DatabaseRecord) -> bool {
     items(&pod.value()["spec"]["volumes"]).any(|volume| {
         let claim = &volume["persistentVolumeClaim"]["claimName"];
-        record.volumes.iter().any(|own| !own.member.is_empty() && *claim == own.claim)
+        record.volumes.iter().any(|volume| !volume.member.is_empty() && *claim == volume.claim)
     })
 }
 
 impl<'p> Planner<'p> {
     fn present(self, record: &DatabaseRecord) -> Option<&'p Object> {
-        self.found.get(&record.reference()).filter(|own| !own.is_terminating())
+        self.found.get(&record.reference()).filter(|resource| !resource.is_terminating())
     }
 
     /// Whether an earlier run has created the database again.
     pub(super) fn is_resumed(self, record: &DatabaseRecord) -> bool {
-        self.present(record).is_some_and(|own| own.annotation(UNDELETED_FROM) == Some(&record.uid))
+        self.present(record)
+            .is_some_and(|resource| resource.annotation(UNDELETED_FROM) == Some(&record.uid))
     }
 
     /// Stops while members have outlived their resource. They still take writes, so no other may start beside them.
@@ -133,9 +137,9 @@ impl<'p> Planner<'p> {
             if unbound.is_empty() {
                 return Err(Refusal::Blocked(exists_again(present)));
             }
-            let has_new_volume = |own: &&Remaining<'_>| {
+            let has_new_volume = |volume: &&Remaining<'_>| {
                 new_claims.iter().any(|claim| {
-                    claim.reference().name == own.recorded.claim && volume_name(claim).is_some()
+                    claim.reference().name == volume.recorded.claim && volume_name(claim).is_some()
                 })
             };
             if !unbound.iter().any(has_new_volume) {
@@ -168,9 +172,10 @@ impl<'p> Planner<'p> {
     /// Returns the claims that have the names of the old ones, or belong to a successor, and have no old volume.
     fn new_claims(self, record: &DatabaseRecord, present: Option<&Object>) -> Vec<&'p Object> {
         let is_new = |claim: &&Object| {
-            let has_old_name = record.volumes.iter().any(|own| own.claim == claim.reference().name);
+            let has_old_name =
+                record.volumes.iter().any(|recorded| recorded.claim == claim.reference().name);
             let has_old_volume =
-                record.volumes.iter().any(|own| volume_name(claim) == Some(&own.volume));
+                record.volumes.iter().any(|recorded| volume_name(claim) == Some(&recorded.volume));
             (has_old_name || is_owned_by(claim, present))
                 && !has_old_volume
                 && !is_going(claim, record)
@@ -194,8 +199,8 @@ impl<'p> Planner<'p> {
 
         let mut deleted: Vec<Object> = present.into_iter().cloned().collect();
         if present.is_some() {
-            let is_other_workload = |own: &Object| {
-                own.reference().group == "apps" && own.reference().name != record.name
+            let is_other_workload = |workload: &Object| {
+                workload.reference().group == "apps" && workload.reference().name != record.name
             };
             deleted.extend(objects(&record.manifests).filter(is_other_workload));
         }

@@ -15,7 +15,8 @@ use crate::operators::DatabaseOperator;
 /// Returns the API version and the kind of each resource whose claims have names that show their members.
 fn kinds() -> impl Iterator<Item = (&'static str, &'static str)> {
     let of_operators = DatabaseOperator::all().filter_map(|operator| {
-        let undelete = operator.undelete.as_ref().filter(|own| own.claim_metadata.is_some())?;
+        let undelete =
+            operator.undelete.as_ref().filter(|undelete| undelete.claim_metadata.is_some())?;
         Some((undelete.api_version?, operator.kind))
     });
     of_operators.chain([("apps/v1", "StatefulSet")])
@@ -44,7 +45,7 @@ impl Planner<'_> {
         now: Timestamp,
     ) -> Result<Option<DatabaseRecord>, Refusal> {
         for mut record in candidates(self.request) {
-            let mut own: Vec<(&Object, RecordedVolume)> = self
+            let mut found: Vec<(&Object, RecordedVolume)> = self
                 .found
                 .all("", VOLUME)
                 .filter_map(|volume| Some((volume, volume_by_name(&record, volume)?)))
@@ -53,14 +54,14 @@ impl Planner<'_> {
             // The volumes that are bound are those of a successor, unless an earlier run has bound them.
             let present = self.found.get(&record.reference());
             if present.is_some_and(|present| present.annotation(UNDELETED_FROM).is_none()) {
-                own.retain(|(volume, _)| volume.value()["status"]["phase"] != "Bound");
+                found.retain(|(volume, _)| volume.value()["status"]["phase"] != "Bound");
             }
-            if own.is_empty() {
+            if found.is_empty() {
                 continue;
             }
 
             record.gone_at = Some(Rfc3339Time(now));
-            record.volumes = own.into_iter().map(|(_, recorded)| recorded).collect();
+            record.volumes = found.into_iter().map(|(_, recorded)| recorded).collect();
             require_one_volume_for_each_claim(&record.volumes)?;
             return Ok(Some(record));
         }

@@ -153,7 +153,7 @@ impl Baseline {
             Writer::Known(_) => false,
             // Where every member writes, there are no standbys, and commits can still stall.
             Writer::Any { .. } => code == Reason::StandbysTooFew,
-            Writer::Untold { .. } => {
+            Writer::Unknown { .. } => {
                 [Reason::StandbysTooFew, Reason::WritesCanStall].contains(&code)
             }
         })

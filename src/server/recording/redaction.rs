@@ -1,6 +1,6 @@
 //! Passes each object of a recording through the filter of `model::redact`.
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::recorded_review::RecordedReview;
 use crate::base::object::Object;
@@ -12,8 +12,7 @@ impl RecordedReview {
     /// # Errors
     /// Fails if the world or a reservation has something that is no object.
     pub(crate) fn redacted(&self) -> Result<Self, String> {
-        let request = &self.review["request"];
-        let [new, old] = ["object", "oldObject"].map(|key| Object::new(request[key].clone()).ok());
+        let new = Object::new(self.review["request"]["object"].clone()).ok();
         let world = parse(&self.world)?;
         let reserved = parse(self.promised.reservations.iter().map(|reserved| &reserved.object))?;
         let redactor = Redactor::new(world.iter().chain(&reserved).chain(&new));
@@ -26,22 +25,7 @@ impl RecordedReview {
             reservation.object = redactor.object(object).into_value();
         }
 
-        // The objects of a request may leave their namespace to it.
-        let namespace = request["namespace"].as_str().unwrap_or_default();
-        let [new, old] = [new, old].map(|object| Some(object?.in_namespace(namespace)));
-        let (new, old) = redactor.request(new.as_ref(), old.as_ref());
-        for (key, object) in [("object", new), ("oldObject", old)] {
-            if let Some(value) = redacted.review["request"].get_mut(key) {
-                *value = object.map(Object::into_value).unwrap_or_default();
-            }
-        }
-
-        // An authenticating proxy may pass anything about the user.
-        if let Some(extra) = redacted.review.pointer_mut("/request/userInfo/extra") {
-            let user = json!({"apiVersion": "authentication.k8s.io/v1", "kind": "UserInfo", "extra": extra});
-            let (user, _) = redactor.request(Object::new(user).ok().as_ref(), None);
-            *extra = user.map(|user| user.into_value()["extra"].take()).unwrap_or_default();
-        }
+        redactor.review(&mut redacted.review);
         Ok(redacted)
     }
 }

@@ -327,6 +327,8 @@ pub(crate) fn operators_delete_their_pods_and_imitators_do_not(cluster: &TestClu
         ),
         Account::new(cluster, "tenant/chaos-controller-manager", &[[DB, "*.*", "*"]]),
     ];
+    // As maintenance, anyone may delete the only member of a database.
+    cluster.apply(format!("{}  drains: {{judgeAs: Chaos}}\n", POLICY.replace("CONCURRENT", "1")));
     cluster.apply_all(PRIMARIES.map(|(chart, labels)| pod(chart, labels)));
     for (chart, _) in PRIMARIES {
         for imitator in &imitators {
@@ -348,6 +350,11 @@ pub(crate) fn operators_delete_their_pods_and_imitators_do_not(cluster: &TestClu
 
 pub(crate) fn tenant_with_a_controllers_name_cannot_forge_records(cluster: &TestCluster) {
     let fixture = Fixture::start(cluster, 1);
+    // The built-in policies would deny the tenant's own experiment in the namespace of Chaos Mesh.
+    cluster.apply(
+        "{apiVersion: firebreak.dev/v1alpha1, kind: BlastRadiusPolicy, metadata: {name: baseline-system},
+          spec: {protects: {namespaces: [kube-system]}, limits: {protected: true}}}",
+    );
     // The second account has the same full name as in a default installation.
     for namespace in ["tenant", "chaos-mesh"] {
         cluster.create_stateful_set(namespace, "pg", 1);

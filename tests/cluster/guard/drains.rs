@@ -112,7 +112,11 @@ pub(crate) fn deletions_by_users_are_judged_but_controllers_are_trusted(cluster:
     for account in TRUSTED_USERS {
         cluster.grant_cluster_admin(account);
         expect(account, delete(cluster, account, NAMESPACE, PRIMARY), &["Some(0)"]);
-        expect(account, evict(cluster, account, NAMESPACE, PRIMARY), &["Some(0)"]);
+
+        // Kubernetes' own controllers never evict, so an eviction from kube-system is an autoscaler's.
+        let is_autoscaler = account.starts_with("system:serviceaccount:kube-system:");
+        let expected = if is_autoscaler { &denied[..] } else { &["Some(0)"] };
+        expect(account, evict(cluster, account, NAMESPACE, PRIMARY), expected);
     }
     drop(registered);
     patch(json!({"finalizers": null}));

@@ -234,7 +234,7 @@ fn check_history_of_a_stop(fixture: &Fixture<'_>) {
 /// Only a real request is on record. The earlier ones were dry runs.
 fn check_history_of_a_use(fixture: &Fixture<'_>) {
     let created =
-        expect_output(fixture, "exempt --override --all --for 15m --reason outage", "outage");
+        expect_output(fixture, "exempt --override --all --for 15m --reason outage --yes", "outage");
     let name = created.split(' ').next().unwrap();
     fixture.expect("ann", NAMESPACE, SECOND_MEMBER, true);
     let deletion = fixture.send("ann", NAMESPACE, &format!("{SECOND_MEMBER} --wait=false"));

@@ -25,7 +25,7 @@ fuzz_target!(|text: &str| {
         };
         let leaders = match &database.writer {
             Writer::Known(leaders) => leaders.as_slice(),
-            Writer::Any { .. } | Writer::Untold { .. } => &[],
+            Writer::Any { .. } | Writer::Unknown { .. } => &[],
         };
         let mut named = leaders.iter().chain(&database.standbys);
         assert!(named.all(|it| group.members.contains(it)), "{group}");

@@ -387,7 +387,7 @@ impl ClusterLookup for PartialLookup<'_> {
     }
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {
-        if self.available[2] { self.lookup.secret(namespace, name) } else { SecretState::Untold }
+        if self.available[2] { self.lookup.secret(namespace, name) } else { SecretState::Unknown }
     }
 
     fn is_reachable(&self, defaults: &str) -> bool {

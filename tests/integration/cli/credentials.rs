@@ -22,7 +22,7 @@ use crate::support::source::{root, sources};
 use crate::support::world::World;
 
 /// The commands that print something about the objects of a cluster.
-const COMMANDS: [&str; 17] = [
+const COMMANDS: [&str; 18] = [
     "snapshot",
     "snapshot --hash-names --salt pepper",
     "audit",
@@ -33,6 +33,7 @@ const COMMANDS: [&str; 17] = [
     "check requests.yaml --format json",
     "check requests.yaml --format sarif",
     "databases --format json",
+    "hash-names --salt pepper requests.yaml",
     "plan requests.yaml",
     "report --since 24h --format html",
     "risks",
@@ -86,7 +87,11 @@ async fn no_command_prints_a_marker() {
         cluster.dir.add("requests.yaml", &yaml_stream(&reviews));
 
         for command in COMMANDS {
-            let output = cluster.run_line(command);
+            let output = if command.starts_with("hash-names") {
+                cluster.dir.run(&command.split(' ').collect::<Vec<_>>())
+            } else {
+                cluster.run_line(command)
+            };
             assert!(!output.out.is_empty(), "{command}: {}", output.describe());
 
             let leaks = markers.leaks(&output.describe()).into_iter();

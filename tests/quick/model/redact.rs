@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use base64::Engine as _;
+use base64::prelude::{BASE64_STANDARD, BASE64_STANDARD_NO_PAD};
 use firebreak::model::redact::{Redactor, remove_unlisted};
 use serde_json::{Map, Value, json};
 
@@ -146,6 +148,30 @@ fn script_keeps_only_the_words_that_its_reader_needs() {
     let script = filtered.value().pointer("/spec/template/spec/containers/0/command/2").unwrap();
     let script = script.as_str().unwrap();
     assert!(script.ends_with("delete pod orders-1") && !script.contains("hunter"), "{script}");
+}
+
+#[test]
+fn manifest_in_base64_keeps_only_the_words_that_its_reader_needs() {
+    let headers = json!({"replace": {"headers": {"Authorization": "Bearer hunter2"}}});
+    let mut fault = json!({"target": "Request", "port": 80, "mode": "one", "selector": {"namespaces": ["shop"]}});
+    json_patch::merge(&mut fault, &headers);
+    let chaos =
+        resource("chaos-mesh.org/v1alpha1", "HTTPChaos", "shop/auth", &json!({"spec": fault}));
+
+    let script = format!(
+        "echo {} | base64 -d | kubectl apply -f -",
+        BASE64_STANDARD.encode(chaos.to_string())
+    );
+    let step =
+        json!({"name": "apply", "container": {"image": "tools", "command": ["sh", "-c", script]}});
+    let spec = json!({"spec": {"entrypoint": "apply", "templates": [step]}});
+    let workflow = object(resource("argoproj.io/v1alpha1", "Workflow", "shop/auth", &spec));
+
+    let filtered = Redactor::default().object(&workflow);
+    let script = filtered.value().pointer("/spec/templates/0/container/command/2").unwrap();
+    let encoded = script.as_str().unwrap().split([' ', '=']).max_by_key(|word| word.len()).unwrap();
+    let decoded = String::from_utf8(BASE64_STANDARD_NO_PAD.decode(encoded).unwrap()).unwrap();
+    assert!(decoded.contains("HTTPChaos") && !decoded.contains("hunter"), "{decoded}");
 }
 
 #[test]

@@ -111,7 +111,7 @@ impl DatabaseReport {
         let (leader, leaders) = match &database.writer {
             Writer::Known(leaders) => (LeaderState::Known, leaders.as_slice()),
             Writer::Any { .. } => (LeaderState::Any, &[][..]),
-            Writer::Untold { .. } => (LeaderState::Unknown, &[][..]),
+            Writer::Unknown { .. } => (LeaderState::Unknown, &[][..]),
         };
         let member = |id: &PodId| {
             let pod = inventory.pod(*id);
@@ -181,7 +181,7 @@ fn unknown(database: &Database, assessment: Assessment<'_>, needs_backup: bool) 
         Some(facts) => facts.errors.clone(),
         None => database.doubt.iter().cloned().collect(),
     };
-    if matches!(database.writer, Writer::Untold { .. }) {
+    if matches!(database.writer, Writer::Unknown { .. }) {
         unknown
             .push("the primary is unknown, so every member is protected as the primary".to_owned());
     }

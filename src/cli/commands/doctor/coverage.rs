@@ -226,7 +226,7 @@ fn database(group: &Group, database: &Database, set: &PolicySet, inventory: &Inv
             "annotate it as in docs/reference/databases.md"
         };
         fixes.push(fix.into());
-    } else if matches!(database.writer, Writer::Untold { .. }) && !database.paused {
+    } else if matches!(database.writer, Writer::Unknown { .. }) && !database.paused {
         finding.details.push("every member is protected as if it were the primary".to_owned());
         fixes.push(advice!["if no failover is in progress, ", how_to_find_primary(group)]);
     }
@@ -314,7 +314,7 @@ fn describe_primary(database: &Database, inventory: &Inventory) -> String {
             format!("primary {}", pods.iter().map(name).collect::<Vec<_>>().join(" and "))
         }
         Writer::Any { .. } => "any member may take writes".to_owned(),
-        Writer::Untold { .. } => "primary unknown".to_owned(),
+        Writer::Unknown { .. } => "primary unknown".to_owned(),
     }
 }
 

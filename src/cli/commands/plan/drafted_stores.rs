@@ -53,7 +53,7 @@ impl ClusterLookup for WithStores<'_> {
 
     fn secret(&self, namespace: &str, name: &str) -> SecretState {
         let state = self.cluster.secret(namespace, name);
-        if state == SecretState::Untold {
+        if state == SecretState::Unknown {
             self.has_unread_secret.set(true);
         }
         state

@@ -11,6 +11,7 @@ use serde::Serialize;
 use serde_json::{Value, json};
 
 use super::drafted_stores::WithStores;
+use crate::backup::BackupSkip;
 use crate::backup::{
     self, BackupSkipReason, ClusterLookup, Companions, InjectionContext, merge_patch,
 };
@@ -136,7 +137,7 @@ fn build_offer(
         Object::new(patched).ok()
     });
     let companions = backup::companions(patched.as_ref().unwrap_or(object), defaults, context);
-    let companions_error = companions.as_ref().err().map(|it| it.message.clone());
+    let companions_error = companions.as_ref().err().map(BackupSkip::describe);
     let mut companions = companions.unwrap_or_default();
     companions.objects.retain(|it| !exists(it, context.around));
     if companions.objects.is_empty() {
@@ -148,10 +149,10 @@ fn build_offer(
         Some(skip) if skip.why == BackupSkipReason::Companions => {
             companions_error.into_iter().collect()
         }
-        Some(skip) => vec![skip.message.clone()],
+        Some(skip) => vec![skip.describe()],
         None => Vec::new(),
     };
-    let skip_message = skip.map(|it| it.message.clone());
+    let skip_message = skip.map(BackupSkip::describe);
     let warnings = offer.injection.warnings.into_iter().chain(companions.warnings);
     Some(DatabaseOffer {
         source: query.subject.source.clone(),

@@ -100,7 +100,9 @@ impl Restorer<'_, '_> {
 
     async fn mention_if_retained(&self, volume: &str) -> anyhow::Result<()> {
         let lead = match self.session.client.list_one(&volume_ref(volume)).await {
-            Ok(Some(own)) if own.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain" => {
+            Ok(Some(stored))
+                if stored.value()["spec"]["persistentVolumeReclaimPolicy"] == "Retain" =>
+            {
                 format!(
                     "Its volume {volume} still has the data, because its reclaim policy is Retain. To delete that too:"
                 )

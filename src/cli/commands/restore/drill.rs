@@ -1,6 +1,6 @@
 //! `restore --drill`: checks a copy as a drill does, discards it, and reports.
 
-use anyhow::{anyhow, bail};
+use anyhow::bail;
 
 use super::Restorer;
 use super::follow::{Failure, Restored};
@@ -9,10 +9,8 @@ use super::server::Server;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::status::{CheckOutcome, RunOutcome};
 use crate::cli::inputs::session::Stop;
-use crate::recover::dumps::{RESTORED_DATABASE, UNCHOSEN_DATABASE};
 use crate::recover::plan::Plan;
 use crate::recover::reason::{ASSERTION_FAILED, Ending, QUERIES_INCOMPLETE, outcome};
-use crate::recover::tables::choose_database;
 use crate::recover::target::Target;
 
 impl Restorer<'_, '_> {
@@ -22,23 +20,8 @@ impl Restorer<'_, '_> {
         original: &Original<'_>,
         copy: &Server,
     ) -> anyhow::Result<String> {
-        let of_drill = original.drill.sql.as_ref().map(|login| login.database.as_str());
-        let of_drill = of_drill.filter(|name| !name.is_empty() && *name != UNCHOSEN_DATABASE);
-        let named = self.args.inner_database.as_deref();
-        match of_drill {
-            Some(name) if named.is_none() || name == RESTORED_DATABASE => {
-                return Ok(name.to_owned());
-            }
-            Some(_) | None => {}
-        }
-
-        let mut all = self.databases_of(copy).await?;
-        if original.drill.job.is_some() {
-            all.retain(|name| name != RESTORED_DATABASE);
-        }
-        let of_application = self.application_database(original).await?;
-        choose_database(named, of_application.as_deref(), &all)
-            .map_err(|cause| anyhow!("the copy: {cause}"))
+        let databases = self.inner_databases(original, copy, None).await?;
+        databases.to_check().map_err(anyhow::Error::msg)
     }
 
     async fn check(

@@ -150,7 +150,7 @@ impl Restorer<'_, '_> {
         }
 
         let started = Instant::now();
-        let timeout = original.drill.timeout.map_or(self.args.timeout, |own| own.0);
+        let timeout = original.drill.timeout.map_or(self.args.timeout, |timeout| timeout.0);
         let mut replay = Replay::default();
         let mut shown = String::new();
         let mut existing = 0;

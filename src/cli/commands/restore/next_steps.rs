@@ -14,10 +14,9 @@ use crate::base::advice::{Advice, Command, Shell, advice, command};
 use crate::base::calendar::format_measured;
 use crate::base::object::{Object, short_list};
 use crate::cli::inputs::session::numbered;
-use crate::recover::dumps::RESTORED_DATABASE;
+use crate::recover::inner_database::InnerDatabases;
 use crate::recover::plan::Plan;
 use crate::recover::reason::{DENIED, POINT_IN_TIME_NOT_REACHED, RESTORE_TIMED_OUT};
-use crate::recover::tables::choose_database;
 use crate::recover::target::Target;
 
 /// Returns a name for the database that replaces the original, which no other one in its namespace has.
@@ -120,34 +119,18 @@ impl Restorer<'_, '_> {
 
     /// The steps are printed even if the servers cannot be asked, and then leave the name to the user.
     async fn chosen_database(&self, original: &Original<'_>, copy: &Server) -> Chosen {
-        let named = self.args.inner_database.as_deref();
-        let of_application = self.application_database(original).await.unwrap_or_default();
-        let choose = |all: &[String]| choose_database(named, of_application.as_deref(), all).ok();
+        let primary = original.primary();
+        let databases = match self.inner_databases(original, copy, primary.as_ref()).await {
+            Ok(databases) => databases,
+            Err(_) => InnerDatabases::of_copy(&original.drill, Vec::new()),
+        };
 
-        if original.drill.sql.as_ref().is_some_and(|sql| sql.database == RESTORED_DATABASE) {
-            let mut in_original = Vec::new();
-            if let Some(primary) = original.primary() {
-                in_original = self.databases_of(&primary).await.unwrap_or_default();
-            }
-            // With several, nothing shows which one was dumped.
-            in_original.retain(|name| name != "postgres" || named == Some("postgres"));
-            let is_clear = named.is_some() || in_original.len() == 1;
-            let in_original = if is_clear { choose(&in_original) } else { None };
-            return Chosen {
-                in_copy: RESTORED_DATABASE.to_owned(),
-                in_original,
-                others: Vec::new(),
-            };
+        let is_guess = databases.is_destination_a_guess();
+        Chosen {
+            in_copy: databases.source().unwrap_or(copy.system_database().to_owned()),
+            in_original: if is_guess { None } else { databases.destination().ok() },
+            others: databases.others(),
         }
-
-        let mut others = self.databases_of(copy).await.unwrap_or_default();
-        if original.drill.job.is_some() {
-            others.retain(|name| name != RESTORED_DATABASE);
-        }
-        let chosen = choose(&others);
-        others.retain(|name| name != "postgres" && Some(name) != chosen.as_ref());
-        let in_copy = chosen.clone().unwrap_or(copy.system_database().to_owned());
-        Chosen { in_copy, in_original: chosen, others }
     }
 
     fn table_step(&self, original: &Original<'_>, plan: &Plan, chosen: &Chosen) -> String {

@@ -75,7 +75,7 @@ fn read_drill(path: &Path, group: &Group, inventory: &Inventory) -> anyhow::Resu
         let named = SanctionedExperimentSpec::deserialize(&object.value()["spec"])
             .map(|spec| spec.database);
         let is_of_another =
-            named.is_ok_and(|database| database.is_none_or(|own| group.name != own.name));
+            named.is_ok_and(|database| database.is_none_or(|named| group.name != named.name));
         if object.reference().kind != "SanctionedExperiment" || is_of_another {
             continue;
         }
@@ -149,7 +149,8 @@ impl Restorer<'_, '_> {
             ]));
         };
         let group = database.group;
-        let of_operator = DatabaseOperator::of_database(group).and_then(|own| own.drill.as_ref());
+        let of_operator =
+            DatabaseOperator::of_database(group).and_then(|operator| operator.drill.as_ref());
         let of_file = match &self.args.drill {
             Some(Some(path)) => Some(
                 read_drill(path, group, inventory).with_context(|| path.display().to_string())?,

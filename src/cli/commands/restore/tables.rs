@@ -10,10 +10,10 @@ use super::original::Original;
 use super::server::{Engine, Feed, Output, Server};
 use crate::base::advice::{Advice, command};
 use crate::cli::inputs::session::Stop;
-use crate::recover::dumps::RESTORED_DATABASE;
+use crate::recover::inner_database::InnerDatabases;
 use crate::recover::plan::Plan;
 use crate::recover::progress::Progress;
-use crate::recover::tables::{self, Placement, Table, catalog, choose_database, mysql, postgres};
+use crate::recover::tables::{self, Placement, Table, catalog, mysql, postgres};
 
 /// The two servers, each with the database inside it that the tables are in.
 struct Sides<'s> {
@@ -87,7 +87,7 @@ impl Restorer<'_, '_> {
         tables::rows(&output).map_err(|error| anyhow!("the pod {}: {error}", server.pod))
     }
 
-    pub(super) async fn application_database(
+    async fn application_database(
         &self,
         original: &Original<'_>,
     ) -> anyhow::Result<Option<String>> {
@@ -101,6 +101,32 @@ impl Restorer<'_, '_> {
         }
     }
 
+    /// Asks the copy for its databases, and the original too if `primary` is given.
+    pub(super) async fn inner_databases(
+        &self,
+        original: &Original<'_>,
+        copy: &Server,
+        primary: Option<&Server>,
+    ) -> anyhow::Result<InnerDatabases> {
+        let in_original = async {
+            match primary {
+                Some(primary) => self.databases_of(primary).await,
+                None => Ok(Vec::new()),
+            }
+        };
+        let (in_copy, in_original, of_application) = tokio::try_join!(
+            self.databases_of(copy),
+            in_original,
+            self.application_database(original)
+        )?;
+
+        let mut databases = InnerDatabases::of_copy(&original.drill, in_copy);
+        databases.named.clone_from(&self.args.inner_database);
+        databases.of_application = of_application;
+        databases.in_original = in_original;
+        Ok(databases)
+    }
+
     async fn sides<'s>(
         &self,
         original: &Original<'_>,
@@ -109,34 +135,11 @@ impl Restorer<'_, '_> {
         let primary = original
             .primary()
             .context("the original has no working primary to load the tables into")?;
-        let (mut in_copy, in_original, of_application) = tokio::try_join!(
-            self.databases_of(copy),
-            self.databases_of(&primary),
-            self.application_database(original)
-        )?;
-        let named = self.args.inner_database.as_deref();
-        let choose = |all: &[String], side: &str| {
-            choose_database(named, of_application.as_deref(), all)
-                .map_err(|cause| anyhow!("{side}: {cause}"))
-        };
+        let databases = self.inner_databases(original, copy, Some(&primary)).await?;
 
-        // A dump of one database does not have its name, so that is chosen among those of the original.
-        let is_nameless =
-            original.drill.sql.as_ref().is_some_and(|sql| sql.database == RESTORED_DATABASE);
-        let (copy_database, database) = if is_nameless {
-            let database = match named.or(of_application.as_deref()) {
-                Some(name) if named.is_some() || in_original.is_empty() => name.to_owned(),
-                Some(_) | None => choose(&in_original, "the original")?,
-            };
-            (RESTORED_DATABASE.to_owned(), database)
-        } else {
-            if original.drill.job.is_some() {
-                in_copy.retain(|name| name != RESTORED_DATABASE);
-            }
-            let database = choose(&in_copy, "the copy")?;
-            (database.clone(), database)
-        };
-        let has_database = in_original.contains(&database);
+        let copy_database = databases.source().map_err(anyhow::Error::msg)?;
+        let database = databases.destination().map_err(anyhow::Error::msg)?;
+        let has_database = databases.in_original.contains(&database);
         Ok(Sides { copy, copy_database, primary, database, has_database })
     }
 

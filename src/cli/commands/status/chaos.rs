@@ -259,7 +259,7 @@ fn row<'a>(
         expected_end,
         overdue_at: expected_end
             .and_then(|end| end.checked_add(grace(it, &candidates, inventory)).ok()),
-        error: error.map(str::to_owned),
+        error,
         breaches: findings.map(|all| {
             all.iter()
                 .filter(|it| it.0 == *own)

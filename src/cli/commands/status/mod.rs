@@ -183,6 +183,9 @@ pub(crate) struct RunRow {
     /// Whether firebreak observed the fault itself. Absent if nothing was injected.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) verified: Option<bool>,
+    /// Whether nothing probed the target during the fault.
+    #[serde(skip)]
+    pub(crate) is_unmeasured: bool,
     /// Machine-readable reason for the outcome.
     pub(crate) reason: Option<String>,
     /// Human-readable explanation of the outcome.
@@ -236,6 +239,7 @@ impl From<&ExperimentRun> for RunRow {
     fn from(run: &ExperimentRun) -> Self {
         let status = run.status.clone().unwrap_or_default();
         let message = availability::message(&run.spec, &status);
+        let is_unmeasured = availability::is_unmeasured(&run.spec, &status);
         let pinned = status.pinned.iter().flatten();
         let recovery = status.recovery.as_ref().and_then(|it| it.seconds);
         Self {
@@ -250,6 +254,7 @@ impl From<&ExperimentRun> for RunRow {
                 .injection
                 .map(|it| it.verified)
                 .or(status.injected_at.and(Some(false))),
+            is_unmeasured,
             reason: status.reason,
             message,
             targets: pinned.map(|it| format!("{}/{}", it.namespace, it.name)).collect(),

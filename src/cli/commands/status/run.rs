@@ -50,7 +50,7 @@ impl RunRow {
         if self.verified == Some(false) {
             remarks.push("not verified");
         }
-        if self.message.as_ref().is_some_and(|text| text.ends_with(availability::NOT_MEASURED)) {
+        if self.is_unmeasured {
             remarks.push(availability::NOT_MEASURED);
         }
         Some(if remarks.is_empty() {

@@ -315,6 +315,7 @@ mod tests {
             phase: RunPhase::Active,
             outcome: None,
             verified: None,
+            is_unmeasured: false,
             reason: None,
             message: None,
             targets: vec!["db/pg-1".to_owned()],

@@ -41,7 +41,7 @@ pub(super) struct Marks<'a> {
 pub(super) fn leaders(group: &Group) -> &[PodId] {
     match group.database.as_ref().map(|database| &database.writer) {
         Some(Writer::Known(leaders)) => leaders,
-        Some(Writer::Any { .. } | Writer::Untold { .. }) | None => &[],
+        Some(Writer::Any { .. } | Writer::Unknown { .. }) | None => &[],
     }
 }
 

@@ -59,7 +59,7 @@ impl Undeleter<'_, '_> {
         let pod = self.create(&reading.pod, record).await?;
         let ended = self
             .wait_for(pod.reference(), Goal::Finished, |stored| {
-                stored.is_none_or(|own| report(own).is_some())
+                stored.is_none_or(|pod| report(pod).is_some())
             })
             .await?;
 
@@ -79,13 +79,13 @@ impl Undeleter<'_, '_> {
             claim_ref(&record.namespace, &name),
         ] {
             let stored = self.get(&object).await?;
-            let Some(own) = stored
-                .filter(|own| own.annotation(UNDELETED_FROM).is_some() && !own.is_terminating())
-            else {
+            let Some(claim) = stored.filter(|claim| {
+                claim.annotation(UNDELETED_FROM).is_some() && !claim.is_terminating()
+            }) else {
                 continue;
             };
             let volume = self
-                .get(&volume_ref(own.value()["spec"]["volumeName"].as_str().unwrap_or_default()))
+                .get(&volume_ref(claim.value()["spec"]["volumeName"].as_str().unwrap_or_default()))
                 .await?;
             ensure!(
                 volume
@@ -94,7 +94,7 @@ impl Undeleter<'_, '_> {
                 "the volume of {object} is no longer retained; set it to Retain, and run this again"
             );
             self.client
-                .delete(&object, own.uid().unwrap_or_default(), None)
+                .delete(&object, claim.uid().unwrap_or_default(), None)
                 .await
                 .map_err(|error| anyhow!("failed to delete {object}: {error}"))?;
             self.say(&format!("done: deleted {object}"))?;

@@ -148,8 +148,9 @@ impl Undeleter<'_, '_> {
             self.say(&note)?;
         }
 
-        let is_present =
-            found.get(&record.reference()).is_some_and(|own| own.uid() == Some(&record.uid));
+        let is_present = found
+            .get(&record.reference())
+            .is_some_and(|present| present.uid() == Some(&record.uid));
         if is_present || record.gone_at.is_none() {
             record = Box::pin(self.closed(record, &mut found)).await?;
             found = Box::pin(self.read_namespace()).await?;

@@ -59,7 +59,10 @@ impl Undeleter<'_, '_> {
 
         let resources = self.planner(&found).resources_to_read();
         found.add(
-            try_join_all(resources.iter().map(|own| self.get(own))).await?.into_iter().flatten(),
+            try_join_all(resources.iter().map(|resource| self.get(resource)))
+                .await?
+                .into_iter()
+                .flatten(),
         );
         Ok(found)
     }
@@ -147,7 +150,8 @@ impl Undeleter<'_, '_> {
         found: &mut Found,
     ) -> anyhow::Result<DatabaseRecord> {
         let resource = record.reference();
-        let is_gone = |own: Option<&Object>| own.is_none_or(|own| own.uid() != Some(&record.uid));
+        let is_gone =
+            |stored: Option<&Object>| stored.is_none_or(|stored| stored.uid() != Some(&record.uid));
         if !is_gone(found.get(&resource)) {
             // The user can look for these while the deletion finishes.
             self.read_needs(needs_of_record(&record), found).await?;

@@ -19,7 +19,7 @@ use crate::recover::undelete::steps::{PRIMARY_ONLY, Step, first_backup, is_ready
 const BINDER_PAUSE: Duration = Duration::from_millis(500);
 
 fn has_phase(object: Option<&Object>, phase: &str) -> bool {
-    object.is_some_and(|own| own.value()["status"]["phase"] == phase)
+    object.is_some_and(|object| object.value()["status"]["phase"] == phase)
 }
 
 impl Undeleter<'_, '_> {
@@ -69,7 +69,7 @@ impl Undeleter<'_, '_> {
                 if self
                     .get(resource)
                     .await?
-                    .is_some_and(|own| own.annotation(PRIMARY_ONLY).is_some())
+                    .is_some_and(|stored| stored.annotation(PRIMARY_ONLY).is_some())
                 {
                     self.patch(resource, patch, "added the standbys").await?;
                 }

@@ -53,8 +53,12 @@ fn labels_for(selector: &LabelSelector) -> Value {
     let required = selector
         .requirements
         .iter()
-        .filter(|own| [Operator::In, Operator::Exists].contains(&own.operator));
-    required.map(|own| (own.key.clone(), own.values.first().map_or("db", String::as_str))).collect()
+        .filter(|requirement| [Operator::In, Operator::Exists].contains(&requirement.operator));
+    required
+        .map(|requirement| {
+            (requirement.key.clone(), requirement.values.first().map_or("db", String::as_str))
+        })
+        .collect()
 }
 
 fn stateful_set(name: &str, labels: &Value, of_leader: &Value, rng: &mut Rng) -> Sample {
@@ -74,9 +78,9 @@ fn stateful_set(name: &str, labels: &Value, of_leader: &Value, rng: &mut Rng) ->
     });
     let leader = rng.usize(..size);
     let member = |ordinal: usize| {
-        let own =
+        let pod_labels =
             if ordinal == leader { merged(labels.clone(), of_leader) } else { labels.clone() };
-        pod(&format!("db-{ordinal}"), &own, &resource)
+        pod(&format!("db-{ordinal}"), &pod_labels, &resource)
     };
     Sample { name: name.to_owned(), pods: (0..size).map(member).collect(), resource }
 }
@@ -100,7 +104,7 @@ fn samples(rng: &mut Rng) -> Vec<Sample> {
         let text = std::fs::read_to_string(file.unwrap().path()).unwrap_or_default();
         for document in yaml::read(&text, usize::MAX).into_iter().flatten() {
             if Object::new(document.value.clone())
-                .is_ok_and(|own| DatabaseOperator::of_resource(&own).is_some())
+                .is_ok_and(|object| DatabaseOperator::of_resource(&object).is_some())
             {
                 all.push(operated(&document.value));
             }
@@ -117,12 +121,12 @@ fn samples(rng: &mut Rng) -> Vec<Sample> {
         let mut sample = stateful_set(&profile.name, &labels, &of_leader, rng);
         // Some profiles know their members only by the resource of an operator.
         let owning = profile.resource.as_ref().filter(|resource| resource.owns_members);
-        let required = profile.require_one_of.iter().find_map(|own| own.owner.as_deref());
+        let required = profile.require_one_of.iter().find_map(|choice| choice.owner.as_deref());
         let required = required
             .filter(|owner| *owner != "StatefulSet")
             .map(|owner| owner.split_once('.').unwrap_or((owner, "example.com")));
         if let Some((kind, group)) =
-            owning.map(|own| (own.kind.as_str(), own.group.as_str())).or(required)
+            owning.map(|resource| (resource.kind.as_str(), resource.group.as_str())).or(required)
         {
             let reference = json!({"apiVersion": format!("{group}/v1"), "kind": kind, "name": "db", "controller": true});
             sample.resource["metadata"]["ownerReferences"] = json!([reference]);
@@ -147,7 +151,7 @@ fn world(sample: &Sample, rng: &mut Rng) -> Vec<Object> {
     );
     let operator = DatabaseOperator::of_kind(resource["kind"].as_str().unwrap());
     if let Some(crate::operators::ClaimDeletion::Finalizers(names)) =
-        operator.map(|own| own.data.claims)
+        operator.map(|operator| operator.data.claims)
     {
         resource["metadata"]["finalizers"] = json!(names);
     }
@@ -190,7 +194,7 @@ fn deletion_of(object: &Object) -> Request {
 }
 
 fn find<'o>(objects: &'o [Object], kind: &str, name: &str) -> &'o Object {
-    objects.iter().find(|own| own.is("", kind) && own.reference().name == name).unwrap()
+    objects.iter().find(|object| object.is("", kind) && object.reference().name == name).unwrap()
 }
 
 /// Returns the record as the controller closes it, if the world has one database.
@@ -213,8 +217,8 @@ fn record(objects: &[Object], view: &View) -> Option<DatabaseRecord> {
 /// Returns the plan of `undelete` once the resource is gone.
 fn plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) -> WayBack {
     let mut found = Found::default();
-    let retained = record.volumes.iter().filter(|own| own.retained);
-    found.add(retained.map(|own| find(objects, "PersistentVolume", &own.volume).clone()));
+    let retained = record.volumes.iter().filter(|volume| volume.retained);
+    found.add(retained.map(|volume| find(objects, "PersistentVolume", &volume.volume).clone()));
 
     let request = undelete::Request::default();
     if !takes_namespace {
@@ -222,7 +226,7 @@ fn plan(record: &DatabaseRecord, objects: &[Object], takes_namespace: bool) -> W
         let with_resource = Need::all_of(&objects[1]);
         let mut staying = Planner { request: &request, found: &found }.needs_to_read(record);
         staying.retain(|need| {
-            !with_resource.iter().any(|own| own.name == need.name && own.goes_with_resource)
+            !with_resource.iter().any(|other| other.name == need.name && other.goes_with_resource)
         });
 
         found.add([objects[0].clone()]);
@@ -286,14 +290,15 @@ fn verdict_promises_a_way_back_exactly_when_undelete_has_a_plan() {
                 inventory: inventory.into(),
                 policies: PolicySet::compile(&objects).unwrap().into(),
             };
-            let Some(record) = record(&objects, &view).filter(|own| !own.volumes.is_empty()) else {
+            let Some(record) = record(&objects, &view).filter(|record| !record.volumes.is_empty())
+            else {
                 continue;
             };
             let reference = objects[1].reference();
             let crd = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "databases"},
                 "spec": {"group": reference.group, "names": {"kind": reference.kind}}});
             let crd = (reference.group != "apps").then(|| Object::new(crd).unwrap());
-            let claim = objects.iter().find(|own| own.is("", "PersistentVolumeClaim"));
+            let claim = objects.iter().find(|object| object.is("", "PersistentVolumeClaim"));
             for deleted in objects[..2].iter().chain(&crd).chain(claim) {
                 if let Some(outcome) = compare(deleted, &view, &record, &objects) {
                     outcomes[outcome as usize] += 1;
@@ -303,9 +308,10 @@ fn verdict_promises_a_way_back_exactly_when_undelete_has_a_plan() {
         }
     }
     // Sentinels have no data.
-    let profiles = shipped_profiles().iter().filter(|own| own.engine != "redis-sentinel");
-    let wanted =
-        DatabaseOperator::all().map(|own| own.kind).chain(profiles.map(|own| own.name.as_str()));
+    let profiles = shipped_profiles().iter().filter(|profile| profile.engine != "redis-sentinel");
+    let wanted = DatabaseOperator::all()
+        .map(|system| system.kind)
+        .chain(profiles.map(|system| system.name.as_str()));
     assert_eq!(
         wanted.filter(|name| !judged.contains(*name)).collect::<Vec<_>>(),
         [""; 0],

@@ -83,7 +83,7 @@ impl Undeleter<'_, '_> {
             if started.elapsed() > SILENT_WAIT {
                 let phase = current
                     .as_ref()
-                    .and_then(|own| own.value()["status"]["phase"].as_str())
+                    .and_then(|stored| stored.value()["status"]["phase"].as_str())
                     .unwrap_or_default();
                 if shown_phase.is_none() {
                     self.say(&format!("{waiting}, for up to {limit}: {}", goal.explanation()))?;
@@ -103,7 +103,9 @@ impl Undeleter<'_, '_> {
         object: &ObjectRef,
         record: &DatabaseRecord,
     ) -> anyhow::Result<Option<Object>> {
-        self.wait_for(object, Goal::Deleted, |own| own.is_none_or(|own| !is_going(own, record)))
-            .await
+        self.wait_for(object, Goal::Deleted, |stored| {
+            stored.is_none_or(|stored| !is_going(stored, record))
+        })
+        .await
     }
 }

@@ -175,7 +175,7 @@ impl ApiLookup {
         let found = match self.api.storage_secret(namespace, name, true).await {
             // This is a lasting answer, unlike that of a request that failed.
             Err(kube::Error::Api(status)) if status.code == 403 => {
-                return Ok(QueryResult::Secret(SecretState::Untold));
+                return Ok(QueryResult::Secret(SecretState::Unknown));
             }
             found => found?,
         };

@@ -125,7 +125,7 @@ impl ClusterLookup for QueryContext<'_> {
         match self.result(query) {
             Some(QueryResult::Secret(secret)) => secret.clone(),
             Some(QueryResult::Objects(_) | QueryResult::Schema(_) | QueryResult::Unknown)
-            | None => SecretState::Untold,
+            | None => SecretState::Unknown,
         }
     }
 

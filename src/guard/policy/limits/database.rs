@@ -129,14 +129,14 @@ pub(super) fn quorum_decides(limits: &DatabaseLimits, database: &Database) -> bo
         (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => {
             limits.quorum == QuorumRule::Keep
         }
-        (Writer::Any { .. } | Writer::Untold { .. } | Writer::Known(_), _) => false,
+        (Writer::Any { .. } | Writer::Unknown { .. } | Writer::Known(_), _) => false,
     }
 }
 
 fn primary_violation(db: DatabaseContext<'_>) -> Violation {
     let measured = match &db.database.writer {
         Writer::Known(writers) => pod_names(db, writers),
-        Writer::Any { .. } | Writer::Untold { .. } => "any member".to_owned(),
+        Writer::Any { .. } | Writer::Unknown { .. } => "any member".to_owned(),
     };
     let cause = db.context.cause();
     let is_alone = db.database.standbys.is_empty();
@@ -152,10 +152,10 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
         (Writer::Known(_), _) => {
             format!("{cause} can hit {measured}, the primary of {}", db.reached.group)
         }
-        (Writer::Any { .. } | Writer::Untold { .. }, None) => {
+        (Writer::Any { .. } | Writer::Unknown { .. }, None) => {
             format!("the primary of {} is unknown, so {cause} could hit it", db.reached.group)
         }
-        (Writer::Any { .. } | Writer::Untold { .. }, Some(doubt)) => format!(
+        (Writer::Any { .. } | Writer::Unknown { .. }, Some(doubt)) => format!(
             "any member of {} may be the primary, so {cause} could hit it: {doubt}",
             db.reached.group
         ),
@@ -177,7 +177,7 @@ fn pod_names(db: DatabaseContext<'_>, pods: &[PodId]) -> String {
 fn select_replicas_advice(db: DatabaseContext<'_>) -> Advice {
     match &db.database.writer {
         Writer::Known(writers) => how_to_spare(writers, db).into(),
-        Writer::Any { .. } | Writer::Untold { .. } => identify_primary_advice(db),
+        Writer::Any { .. } | Writer::Unknown { .. } => identify_primary_advice(db),
     }
 }
 
@@ -217,16 +217,16 @@ fn identify_primary_advice(db: DatabaseContext<'_>) -> Advice {
     let is_plain_workload = ["", "apps"].contains(&db.reached.group.api_group.as_str());
     let group = db.reached.group;
     match db.database.writer {
-        Writer::Untold { .. } if group.profile().is_some() => advice![
+        Writer::Unknown { .. } if group.profile().is_some() => advice![
             "retry when its profile finds a healthy leader; see ",
             command!("firebreak databases {}/{}", group.namespace, group.name)
         ],
-        Writer::Untold { .. } if is_plain_workload => {
+        Writer::Unknown { .. } if is_plain_workload => {
             format!(
                 "set the annotation {ROLE_LABEL} on the workload to the key=value of a label that only the primary has"
             ).into()
         }
-        Writer::Untold { .. } | Writer::Any { .. } | Writer::Known(_) => Advice::default(),
+        Writer::Unknown { .. } | Writer::Any { .. } | Writer::Known(_) => Advice::default(),
     }
 }
 

@@ -113,7 +113,7 @@ impl<'c> DatabaseView<'c> {
         let inventory = self.inventory;
         let ids: &'c [PodId] = match &self.database.writer {
             Writer::Known(ids) => ids,
-            Writer::Any { .. } | Writer::Untold { .. } => &group.members,
+            Writer::Any { .. } | Writer::Unknown { .. } => &group.members,
         };
         ids.iter().map(|id| inventory.pod(*id).name.as_str())
     }

@@ -65,7 +65,7 @@ impl Inventory {
                 }
             }
             Writer::Any { .. } => "its members elect one, and no label marks it".to_owned(),
-            Writer::Untold { .. } => format!(
+            Writer::Unknown { .. } => format!(
                 "no label marks a healthy primary; set {ROLE_LABEL}, or write a DatabaseProfile"
             ),
         }

@@ -120,7 +120,7 @@ fn reset_stale_primary(database: &mut Database, is_healthy: impl Fn(PodId) -> bo
     let any_healthy = |pods: &[PodId]| pods.iter().any(|id| is_healthy(*id));
     if !any_healthy(writers) && any_healthy(&database.standbys) {
         let probable = writers.first().copied();
-        database.writer = Writer::Untold { probable };
+        database.writer = Writer::Unknown { probable };
     }
 }
 

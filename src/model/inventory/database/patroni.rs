@@ -20,7 +20,7 @@ const STATUS: &str = "status";
 pub(crate) fn writer(evidence: &Evidence<'_>, label: &str) -> Writer {
     let leaders = evidence.members_where(|pod| is_leader(pod, label));
     if leaders.is_empty() {
-        return Writer::Untold { probable: None };
+        return Writer::Unknown { probable: None };
     }
     Writer::Known(leaders)
 }

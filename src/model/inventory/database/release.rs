@@ -253,7 +253,7 @@ impl<'s> DatabaseRelease<'s> {
             _ if !role.writers.is_empty() => Writer::Known(role.writers.clone()),
             (Some(only), None) if !self.is_replica(&only) => Writer::Known(vec![only.id]),
             _ if elected && !engine::has_primary(&self.engine) => Writer::Any { probable },
-            _ => Writer::Untold { probable },
+            _ => Writer::Unknown { probable },
         }
     }
 
@@ -297,7 +297,7 @@ impl<'s> DatabaseRelease<'s> {
         let supports_groups = ["mariadb", "mysql"].contains(&self.engine.as_str());
         match writer {
             Writer::Known(_) => primary_moves && supports_groups,
-            Writer::Any { .. } | Writer::Untold { .. } => true,
+            Writer::Any { .. } | Writer::Unknown { .. } => true,
         }
     }
 

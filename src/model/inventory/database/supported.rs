@@ -45,7 +45,7 @@ impl SupportedVersions {
         }
         if let Writer::Known(writers) = &database.writer {
             let probable = writers.first().copied();
-            database.writer = Writer::Untold { probable };
+            database.writer = Writer::Unknown { probable };
         }
         database.doubt =
             Some(format!("{reason}, and its labels and status do not agree on one ready primary"));
@@ -87,7 +87,7 @@ fn has_clear_primary(evidence: &Evidence<'_>, writer: &Writer) -> bool {
             [_, _, ..] => false,
         },
         Writer::Any { .. } => true,
-        Writer::Untold { .. } => false,
+        Writer::Unknown { .. } => false,
     }
 }
 

@@ -23,6 +23,16 @@ pub(in crate::model::inventory) const STATUS_LISTS: [&str; 2] =
 /// Every container waits for these reasons when its pod starts.
 const STARTING: [&str; 2] = ["ContainerCreating", "PodInitializing"];
 
+/// Reasons for which a container waits and will not start by itself soon.
+pub(crate) const START_FAILURES: [&str; 6] = [
+    "CreateContainerConfigError",
+    "CreateContainerError",
+    "ErrImageNeverPull",
+    "ErrImagePull",
+    "ImagePullBackOff",
+    "InvalidImageName",
+];
+
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct ContainerTrouble {
     pub(crate) container: String,

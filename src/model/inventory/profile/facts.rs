@@ -243,7 +243,7 @@ impl<'c> ProfileContext<'c> {
     }
 
     fn unknown_writer(&self) -> Writer {
-        Writer::Untold { probable: self.probable_writer() }
+        Writer::Unknown { probable: self.probable_writer() }
     }
 
     fn is_multi_primary(&self) -> Result<bool, String> {

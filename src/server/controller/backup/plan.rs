@@ -8,7 +8,6 @@ use crate::api::backup_defaults::{OnUpdate, UnprotectedSpec};
 use crate::backup::{
     ANNOTATION, BackupSkip, BackupSkipReason, COMPANIONS, ClusterLookup as _, CompiledDefaults,
     InjectionContext, companions, is_companion_name, may_pass, opts_out, pending_reason,
-    without_outcome,
 };
 use crate::base::object::Object;
 use crate::cluster::k8s::backup::coverage::{BackupCoverage, coverage_of};
@@ -76,7 +75,7 @@ pub(super) fn plan_database(
         let context = InjectionContext { schema: fetched_schema(results, &query), ..context };
         let blocked = desired.as_ref().err().filter(|skip| may_pass(skip.why));
         pending = pending_reason(database, cache.defaults(), &context)
-            .or_else(|| blocked.map(|skip| without_outcome(skip).to_owned()));
+            .or_else(|| blocked.map(|skip| skip.message.clone()));
         missing.extend((!results.contains_key(&query)).then_some(query));
     }
     let unprotected = compiled.and_then(|_| unprotected_entry(database, coverage));

@@ -133,7 +133,7 @@ fn subject_key<'s>(
 fn primaries(database: &Database) -> Vec<PodId> {
     match &database.writer {
         Writer::Known(members) => members.clone(),
-        Writer::Any { probable } | Writer::Untold { probable } => {
+        Writer::Any { probable } | Writer::Unknown { probable } => {
             probable.iter().copied().collect()
         }
     }

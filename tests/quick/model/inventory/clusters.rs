@@ -35,7 +35,7 @@ pub(crate) fn names<'i>(inventory: &'i Inventory, pods: &[PodId]) -> Vec<&'i str
 pub(crate) fn writers<'i>(inventory: &'i Inventory, name: &str) -> Vec<&'i str> {
     match &database(inventory, name).writer {
         Writer::Known(pods) => names(inventory, pods),
-        Writer::Any { probable } | Writer::Untold { probable } => {
+        Writer::Any { probable } | Writer::Unknown { probable } => {
             panic!("expected a known primary, got any member (probably {probable:?})")
         }
     }

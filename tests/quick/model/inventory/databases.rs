@@ -180,7 +180,7 @@ fn without_role_labels_any_member_may_write_and_majority_is_needed() {
     assert_eq!(database.writer, Writer::Any { probable });
     assert_eq!(database.standbys.len(), 3);
     let (database, probable) = detect("mysql");
-    assert_eq!(database.writer, Writer::Untold { probable });
+    assert_eq!(database.writer, Writer::Unknown { probable });
     assert_eq!(database.quorum, Quorum::Majority(3));
     assert!(database.standbys.is_empty());
 }

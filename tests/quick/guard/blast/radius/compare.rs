@@ -145,7 +145,7 @@ impl<'a> BruteForce<'a> {
         let database = group.database.as_ref();
         let primaries = match database.map(|it| &it.writer) {
             Some(Writer::Known(writers)) => set(writers),
-            Some(Writer::Any { .. } | Writer::Untold { .. }) | None => 0,
+            Some(Writer::Any { .. } | Writer::Unknown { .. }) | None => 0,
         };
         let states = states(&self.all, members, primaries);
         let hits = hits(&self.own, members);
@@ -210,7 +210,7 @@ impl<'a> BruteForce<'a> {
                 .map(|state| (standbys & !state).count_ones())
                 .min(),
             Writer::Known(_) => None,
-            Writer::Any { .. } | Writer::Untold { .. } => primary.then_some(0),
+            Writer::Any { .. } | Writer::Unknown { .. } => primary.then_some(0),
         };
         check_eq("standbys left", &found.standbys_left, &left)
     }
@@ -288,7 +288,7 @@ fn possible_writers(database: &Database, members: Pods) -> Pods {
     match (&database.writer, database.quorum) {
         (Writer::Known(writers), _) => set(writers),
         (Writer::Any { .. }, Quorum::Majority(_) | Quorum::AtLeast(_)) => 0,
-        (Writer::Any { .. } | Writer::Untold { .. }, _) => members,
+        (Writer::Any { .. } | Writer::Unknown { .. }, _) => members,
     }
 }
 

@@ -97,7 +97,7 @@ impl LinkModel<'_> {
         let standbys = database.map_or(0, |it| set(&it.standbys)) & healthy;
         let primaries = match database.map(|it| &it.writer) {
             Some(Writer::Known(primaries)) => set(primaries) & healthy,
-            Some(Writer::Any { .. } | Writer::Untold { .. }) | None => 0,
+            Some(Writer::Any { .. } | Writer::Unknown { .. }) | None => 0,
         };
         for network in networks(self.all, members) {
             check_at_least("largest side", network.best(healthy), found.remaining)?;

@@ -5,6 +5,8 @@ use std::ops::Range;
 
 use jiff::Timestamp;
 
+use super::object::OMITTED;
+
 /// Stands for one word of a script. Without punctuation, it leaves the syntax as it was.
 const OMITTED_WORD: &str = "omitted";
 
@@ -15,7 +17,7 @@ const MAX_KEYWORD_DIGITS: usize = 3;
 
 /// Whether a text is harmless in any field: a switch, a time, a reference to a variable, or a sign
 /// such as `*`.
-pub(super) fn is_harmless(text: &str) -> bool {
+pub(crate) fn is_harmless(text: &str) -> bool {
     let is_sign = text.len() <= 2 && !text.contains(char::is_alphanumeric);
     let variable = text.strip_prefix("$(").and_then(|rest| rest.strip_suffix(')'));
     let is_reference = variable.is_some_and(|name| {
@@ -31,7 +33,7 @@ fn is_switch(text: &str) -> bool {
 }
 
 /// Whether a text has only plain words, numbers and quantities, and assigns nothing.
-pub(super) fn is_keywords(text: &str) -> bool {
+pub(crate) fn is_keywords(text: &str) -> bool {
     text.split(|letter| " -_./,:+%*()[]'\"".contains(letter)).all(|word| {
         if word.starts_with(|letter: char| letter.is_ascii_digit()) {
             return word.len() <= MAX_QUANTITY_LEN
@@ -42,6 +44,27 @@ pub(super) fn is_keywords(text: &str) -> bool {
         letters.chars().all(|letter| letter.is_ascii_alphabetic())
             && word.len() - letters.len() <= MAX_KEYWORD_DIGITS
     })
+}
+
+/// Returns the plain words of another tool's error. An error may repeat a connection string or a
+/// statement, so assignments, logins and the literals of SQL are omitted.
+pub(crate) fn quotable_error(error: &str) -> String {
+    let mut words: Vec<&str> = Vec::new();
+    let mut is_in_literal = false;
+
+    for word in error.split_whitespace() {
+        // The apostrophe of "can't" starts no literal.
+        let is_contraction = word.ends_with("n't");
+        let quotes = if is_contraction { 0 } else { word.matches('\'').count() };
+
+        if !is_in_literal && quotes == 0 && is_keywords(word.trim_end_matches([';', '!', '?'])) {
+            words.push(word);
+        } else if words.last() != Some(&OMITTED) {
+            words.push(OMITTED);
+        }
+        is_in_literal ^= quotes % 2 == 1;
+    }
+    words.join(" ")
 }
 
 /// Returns the places of the template expressions in a text, such as `{{inputs.parameters.pod}}`.
@@ -61,12 +84,12 @@ fn template_expressions(text: &str) -> Vec<Range<usize>> {
 }
 
 /// Replaces each template expression with `value`.
-pub(super) fn with_templates_set_to(text: &str, value: &str) -> String {
+pub(crate) fn with_templates_set_to(text: &str, value: &str) -> String {
     replace_ranges(text, template_expressions(text), value)
 }
 
 /// Returns the places of the words of a text.
-pub(super) fn words(text: &str) -> Vec<Range<usize>> {
+pub(crate) fn places(text: &str) -> Vec<Range<usize>> {
     let mut found: Vec<Range<usize>> = Vec::new();
     for (position, letter) in text.char_indices() {
         if !letter.is_alphanumeric() && !"-_.".contains(letter) {
@@ -86,8 +109,8 @@ pub(super) fn words(text: &str) -> Vec<Range<usize>> {
 
 /// Returns the places of the words that are not in `known`. The name of a parameter in a template
 /// expression is always known, because only a caller shows whether it matters.
-pub(super) fn unknown_words(text: &str, known: &BTreeSet<&str>) -> Vec<Range<usize>> {
-    let mut unknown = words(text);
+pub(crate) fn unknown_words(text: &str, known: &BTreeSet<&str>) -> Vec<Range<usize>> {
+    let mut unknown = places(text);
     unknown.retain(|place| {
         let word = part(text, place);
         let before = text.get(..place.start).unwrap_or_default();
@@ -99,11 +122,11 @@ pub(super) fn unknown_words(text: &str, known: &BTreeSet<&str>) -> Vec<Range<usi
 }
 
 /// Replaces the words at these places, which are in order.
-pub(super) fn without_words(text: &str, places: impl IntoIterator<Item = Range<usize>>) -> String {
+pub(crate) fn without_words(text: &str, places: impl IntoIterator<Item = Range<usize>>) -> String {
     replace_ranges(text, places, OMITTED_WORD)
 }
 
-pub(super) fn part<'t>(text: &'t str, place: &Range<usize>) -> &'t str {
+pub(crate) fn part<'t>(text: &'t str, place: &Range<usize>) -> &'t str {
     text.get(place.clone()).unwrap_or_default()
 }
 
@@ -131,6 +154,22 @@ mod tests {
         }
         for text in ["host all all all ldap ldapbindpasswd=secret", "a1b2c3", "ann:secret@db"] {
             assert!(!is_keywords(text), "{text}");
+        }
+    }
+
+    #[test]
+    fn error_keeps_its_cause_and_loses_logins_and_literals() {
+        for (error, expected) in [
+            (
+                "can't reach orders-1: 10.0.0.7:3306 refused",
+                "can't reach orders-1: 10.0.0.7:3306 refused",
+            ),
+            ("open root:hunter@tcp(db:3306)/ failed", "open (omitted) failed"),
+            ("near 'IDENTIFIED BY hunter' at line 1", "near (omitted) at line 1"),
+            ("host=db password=hunter: timeout", "(omitted) timeout"),
+        ] {
+            assert_eq!(quotable_error(error), expected);
+            assert_eq!(quotable_error(expected), expected);
         }
     }
 
