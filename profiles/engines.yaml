@@ -18,6 +18,7 @@
 # removeMember how to take {pod} out of the membership; until then the member counts for the quorum, also without a pod
 # listsMembers its membership is the list of servers in its settings, so a restart with another list changes it
 # leavesQuorum a member that is shut down leaves the quorum by itself
+# handsOver    a leader that is told to stop first hands over to another member
 # majorVersions
 #              a new major version cannot read its files, or converts them for good
 # twoPartMajors
@@ -78,6 +79,7 @@ elasticsearch:
   startsTogether: true
 etcd:
   names: [etcd]
+  handsOver: true
   ports: [2379]
   clientPort: 2379
   peerPorts: [2380]
@@ -124,6 +126,7 @@ minio:
   startsTogether: true
 mongodb:
   electsPrimary: true
+  handsOver: true
   names: [mongo, mongodb, mongodb-community-server, mongodb-enterprise-server, mongodb-sharded, percona-server-mongodb]
   ports: [27017]
   voters: [arbiter, shardsvr-arbiter, hidden]

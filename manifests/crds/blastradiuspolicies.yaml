@@ -116,7 +116,7 @@ spec:
                   whenStuck:
                     description: |-
                       Action to take if neither a retry nor a switchover can make an eviction satisfy the limits, as
-                      with a single member. `Deny` blocks the drain. Defaults to `Warn`.
+                      with a single member. `Deny` blocks the drain, and also has a primary wait for a switchover that nothing starts. Defaults to `Warn`.
                     enum:
                     - Warn
                     - Deny

@@ -24,7 +24,9 @@ use jiff::Timestamp;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
 use crate::base::advice::Advice;
+use crate::base::calendar::format_measured;
 use crate::base::object::Object;
+use crate::base::object::ObjectRef;
 use crate::base::request::{Operation, Request};
 use crate::guard::judge::{Decision, Guard, Pass, Verdict, judge, judge_again};
 use crate::guard::policy::{Enforcement, PolicySet, Violation, lint, schema_errors};
@@ -123,15 +125,49 @@ fn admit_for_databases(context: Context<'_>, request: &Request, now: Timestamp) 
         Some(on_data) if on_data.decision >= on_chaos.decision => on_data,
         Some(_) | None => on_chaos,
     };
-    // A recording has only the part of the cluster that chaos is judged by.
-    if context.occasion != Occasion::Replay
-        && let Some(on_harm) = update::judge(inventory, policies, request, now)
-        // A run that scales a database was judged as chaos.
-        && request.user.name != context.run_account()
-    {
-        add_harms(&mut verdict, on_harm);
+    // A recording has only the part of the cluster that chaos is judged by. A run that scales a database was judged
+    // as chaos.
+    if context.occasion != Occasion::Replay {
+        let (on_harm, to_reserve) = update::judge(inventory, policies, request, now);
+        let has_effect = on_harm.is_some() || !to_reserve.is_empty();
+
+        if has_effect && request.user.name != context.run_account() {
+            verdict.to_reserve = to_reserve;
+            if let Some(on_harm) = on_harm {
+                add_harms(&mut verdict, on_harm);
+            }
+        }
     }
+
+    warn_of_stale_cache(&mut verdict, request, inventory);
     verdict
+}
+
+/// Says how old the knowledge is by which a request on a database was judged.
+fn warn_of_stale_cache(verdict: &mut Verdict, request: &Request, inventory: &Inventory) {
+    let Some(age) = inventory.stale_for() else { return };
+
+    let ObjectRef { kind, namespace, name, .. } = &request.target;
+    let takes_pod = kind == "Eviction" || kind == "Pod" && request.operation != Operation::Create;
+    let pod = inventory.find_pod(namespace, name);
+    let is_member =
+        pod.is_some_and(|pod| inventory.group(inventory.pod(pod).group).database.is_some());
+    let declares_database = || {
+        let object = request.object.as_ref().filter(|object| update::may_harm(object));
+        object.is_some_and(|object| update::declared_engine(object, None).is_some())
+    };
+
+    if takes_pod && is_member
+        || verdict.is_by(Guard::Updates)
+        || update::concerns(request, inventory)
+        || declares_database()
+    {
+        let warning = format!(
+            "firebreak has not heard from the API server for {}, and judged this by what it knew then",
+            format_measured(age)
+        );
+        verdict.warnings.push(warning.into());
+    }
 }
 
 /// Adds the verdict on what a request leaves to another one, so that its sender learns of all obstacles at once.

@@ -1,6 +1,7 @@
 //! Policies, and the verdicts on chaos, maintenance, updates and requests that destroy data.
 
 pub mod blast;
+pub(crate) mod members;
 pub mod policy;
 pub mod judge;
 pub(crate) mod deletion;

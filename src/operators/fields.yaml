@@ -85,5 +85,5 @@
 
 # Their annotations on pods.
 - names: annotations:k8up.io/backupcommand-container annotations:k8up.io/file-extension annotations:backup.velero.io/*
-  keywords: annotations:cnpg.io/operatorVersion annotations:cnpg.io/nodeSerial annotations:cnpg.io/pvcStatus
+  keywords: status:replication_state annotations:cnpg.io/operatorVersion annotations:cnpg.io/nodeSerial annotations:cnpg.io/pvcStatus
   documents: annotations:mysql.oracle.com/membership-info

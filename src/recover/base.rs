@@ -34,7 +34,7 @@ impl From<Ending> for Refusal {
 
 /// Returns the backup that an operator will start from. It is `None` if the store may have one that the cluster has no
 /// record of.
-pub(super) fn choose<'d>(
+pub(crate) fn choose<'d>(
     database: Assessment<'d>,
     target: &Target,
     now: Timestamp,

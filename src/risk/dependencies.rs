@@ -54,11 +54,7 @@ pub(super) fn left_after(
     inventory: &Inventory,
     is_lost: impl Fn(NodeId) -> bool,
 ) -> Option<usize> {
-    let (lost, left): (Vec<_>, Vec<_>) =
-        dependency.intact(inventory).partition(|part| part.nodes(inventory).any(&is_lost));
-    // One that is down already fails a failover just the same.
-    let matters = !lost.is_empty() || dependency.role.enables_failover();
-    (matters && left.len() < dependency.needs).then_some(left.len())
+    dependency.left_without(inventory, |part| part.nodes(inventory).any(&is_lost))
 }
 
 pub(super) fn check(subject: &Subject<'_>, weak: &WeakPlaces<'_>, findings: &mut Findings) {

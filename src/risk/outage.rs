@@ -109,6 +109,7 @@ fn describe_member(member: &DownMember<'_>) -> String {
         Absence::Unscheduled => "is Pending, because no node takes it".to_owned(),
         Absence::Container(trouble) => format!("is down: {}", describe_trouble(trouble)),
         Absence::Stuck => "is Ready, but has stayed on an old timeline".to_owned(),
+        Absence::Reported(fault) => format!("is Ready, but {fault}"),
         Absence::NotReady => "is not ready".to_owned(),
     };
 
@@ -180,6 +181,11 @@ fn repair(database: Assessment<'_>) -> Advice {
             "unless pg_stat_replication on the primary lists {}, delete that pod and its claims, so that the operator builds a new standby",
             pod.name
         ).into(),
+        Absence::Reported(_) => advice![
+            "repair what ",
+            command!("kubectl logs {} --namespace {} --all-containers --tail 100", pod.name, pod.namespace),
+            " shows"
+        ],
         Absence::Container(trouble) if trouble.is_out_of_memory() => {
             // An operator waits for a healthy database before it replaces pods.
             let replace = command!("kubectl delete pod {} --namespace {}", pod.name, pod.namespace);

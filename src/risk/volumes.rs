@@ -38,6 +38,11 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
             "its members keep their data in an emptyDir, which goes with its pod".to_owned(),
             findings,
         ),
+        Some(VolumeHazard::HostPath) => report_ephemeral(
+            &subject.database.engine,
+            "its members keep their data in a hostPath, and start empty on any other node".to_owned(),
+            findings,
+        ),
         Some(VolumeHazard::Unmounted(directory)) => findings
             .add(Reason::DataNotPersistent, format!("its data directory {directory} is on none of its claims, so it goes with its pod"))
             .fix(Advice::from("dump its data, because the next step restarts it empty").then(format!("mount its claim with `mountPath: {directory}` and a `subPath`, and load the dump"))),

@@ -101,6 +101,9 @@ const TESTS: &[Test] = tests! {
     server::ports: ordinary_pod_reaches_neither_port;
     guard::maintenance: concurrent_removals_never_add_up_to_a_breach,
         reservations_do_not_hold_up_ordinary_work;
+    guard::members: updates_and_removals_never_add_up_to_a_lost_quorum,
+        reservation_outlasts_another_slow_webhook,
+        stale_replica_decides_from_what_it_last_knew;
     guard::own_removal: removal_of_a_guard_warns_notifies_and_fails_the_doctor;
     guard::slow_server: quorum_holds_while_the_api_server_is_slow,
         on_call_can_work_while_the_api_server_is_slow;

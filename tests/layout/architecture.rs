@@ -30,6 +30,8 @@ const KUBE_USERS: &[&str] = &[
 /// Paths that serialize firebreak's own formats: custom resources, reviews and reports. Others read an operator's resources
 /// or a server's catalog into typed structs.
 const SERDE_USERS: &[&str] = &[
+    "src/guard/ledger/update.rs",
+    "src/model/inventory/mod.rs",
     "src/admit/ping.rs",
     "src/api/",
     "src/guard/policy/read.rs",

@@ -1863,6 +1863,63 @@ webhooks:
       port: 443
   failurePolicy: Ignore
   matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: >-
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
+    name: spec-changed
+  matchPolicy: Equivalent
+  name: write.autoscaler.firebreak.dev
+  rules:
+  - apiGroups:
+    - autoscaling
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - horizontalpodautoscalers
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  matchPolicy: Equivalent
+  name: resize.pod.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - pods/resize
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
   - expression: "!(oldObject == null || (has(object.spec)) != (has(oldObject.spec)) || (has(object.spec)) && object.spec != oldObject.spec || [\"postgres-operator.crunchydata.com/pgbackrest-restore\",\"pgv2.percona.com/pgbackrest-restore\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))) && [\"cnpg.io/fencedInstances\",\"cnpg.io/hibernation\",\"cnpg.io/reconciliationLoop\",\"kubectl.kubernetes.io/restartedAt\"].exists(key, (object != null && has(object.metadata.annotations) && key in object.metadata.annotations ? object.metadata.annotations[key] : '') != (oldObject != null && has(oldObject.metadata.annotations) && key in oldObject.metadata.annotations ? oldObject.metadata.annotations[key] : ''))"
     name: pauses-or-restarts
   matchPolicy: Equivalent

@@ -13,7 +13,7 @@ pub(crate) struct DrainsSpec {
     /// time. `Chaos` applies every limit, window, rule and match condition of the policy. Defaults to `Maintenance`.
     pub(crate) judge_as: JudgeAs,
     /// Action to take if neither a retry nor a switchover can make an eviction satisfy the limits, as
-    /// with a single member. `Deny` blocks the drain. Defaults to `Warn`.
+    /// with a single member. `Deny` blocks the drain, and also has a primary wait for a switchover that nothing starts. Defaults to `Warn`.
     pub(crate) when_stuck: Strictness,
     /// If true, evictions by autoscalers and node managers in any namespace are judged too, such as
     /// those of Karpenter, cluster-autoscaler and the descheduler, and all from `kube-system`. Defaults to true.

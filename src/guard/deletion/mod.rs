@@ -251,6 +251,11 @@ fn judge_losses(
     request: &Request,
     now: Timestamp,
 ) -> Option<Verdict> {
+    // A backup or a spare copy that was last seen minutes ago is no reason to let data go.
+    if inventory.stale_for().is_some() {
+        return unseen::judge(request, inventory, policies);
+    }
+
     let isolated = policies.isolate(inventory);
     let has_cluster = !inventory.is_from_manifests();
     let judge_by = |known: &Inventory| {

@@ -28,9 +28,11 @@ pub(super) fn judge(
     } else if old.is("", "PersistentVolume") && old.value()["status"]["phase"] == "Released" {
         return None;
     } else {
-        let cause = inventory
-            .unavailable()
-            .filter(|_| inventory.groups().len() == 0 && super::may_hold_data(old))?;
+        let cause = inventory.unavailable()?;
+        let is_blind = inventory.groups().len() == 0 || inventory.stale_for().is_some();
+        if !is_blind || !super::may_hold_data(old) {
+            return None;
+        }
         format!("firebreak could not check whether this destroys a database: {cause}")
     };
     // Controllers delete their own claims and backups all the time.

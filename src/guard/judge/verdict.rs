@@ -10,6 +10,7 @@ use crate::base::object::ObjectRef;
 use crate::base::request::Request;
 use crate::chaos::Experiment;
 use crate::guard::blast::BlastRadius;
+use crate::guard::members::ToReserve;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// Whether a request is admitted. Variants are ordered by severity.
@@ -94,6 +95,8 @@ pub struct Verdict {
     pub policies: BTreeSet<String>,
     /// What was not checked. Only a preview has gaps, because the webhook knows the cluster.
     pub(crate) gap: Option<Gap>,
+    /// What an update takes, although it may do no harm by itself.
+    pub(crate) to_reserve: ToReserve,
 }
 
 impl Verdict {
@@ -145,6 +148,7 @@ impl Verdict {
             passed: None,
             guards: BTreeSet::new(),
             gap: None,
+            to_reserve: ToReserve::default(),
         }
     }
 

@@ -3,6 +3,7 @@
 
 mod reservation;
 mod removal;
+mod update;
 mod settle;
 
 pub(crate) use removal::{REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, reserve_removal};
@@ -13,3 +14,4 @@ pub use reservation::{
 pub(crate) use reservation::{ledgers_for_groups, with_reservations};
 pub(crate) use settle::RELEASE_TIMEOUT;
 pub use settle::{TENTATIVE_TIMEOUT, settle};
+pub(crate) use update::reserve_update;

@@ -14,11 +14,14 @@ use crate::guard::judge::Verdict;
 use crate::model::assessment::age_of;
 use crate::model::inventory::{CLAIM, ClaimState, GroupId, Inventory, PodId};
 
-/// Time after which a removal that has not happened counts as refused. It is shorter than the five seconds
-/// after which a drain retries.
+/// Time after which the API server can no longer carry out a request that firebreak has admitted. It calls all webhooks
+/// at once, and waits for the slowest for at most 30 seconds.
+const ADMISSION_TIMEOUT: Duration = Duration::from_secs(33);
+/// Time after which an eviction counts as refused if a budget holds its pod. It is shorter than the five seconds after
+/// which a drain retries, or that eviction would keep all other members from going.
 pub(crate) const REFUSAL_TIMEOUT: Duration = Duration::from_secs(3);
-/// Time for which a removal that has happened stays reserved.
-pub(crate) const REMOVAL_TIMEOUT: Duration = Duration::from_secs(30);
+/// Time for which a removal stays reserved, so that every cache can show it.
+pub(crate) const REMOVAL_TIMEOUT: Duration = Duration::from_secs(45);
 
 /// Kind of the holder for a pod, however that is removed. A Pod would be read as a workload.
 const EVICTION: &str = "Eviction";
@@ -65,6 +68,19 @@ fn creation_time(object: &Object) -> Option<Timestamp> {
     object.value()["metadata"]["creationTimestamp"].as_str()?.parse().ok()
 }
 
+/// Returns the pod of this name, if an inventory shows it as healthy, and it is not a newer one.
+pub(super) fn still_running(
+    inventory: &Inventory,
+    namespace: &str,
+    name: &str,
+    created: Option<Timestamp>,
+) -> Option<PodId> {
+    inventory.find_pod(namespace, name).filter(|id| {
+        let pod = inventory.pod(*id);
+        pod.healthy && pod.created <= created
+    })
+}
+
 impl Reservation {
     /// Returns the pod or the claim that is being removed, unless the reservation is one of chaos.
     pub(crate) fn removed_object(&self) -> Option<ObjectRef> {
@@ -76,8 +92,9 @@ impl Reservation {
         Some(ObjectRef { group: String::new(), kind: kind.to_owned(), ..self.holder().clone() })
     }
 
+    /// Whether it is the reservation of maintenance or of an update, and not of chaos.
     pub(crate) fn is_removal(&self) -> bool {
-        self.removed_object().is_some()
+        self.removed_object().is_some() || self.is_update()
     }
 
     /// Returns the member that loses its pod or its claim.
@@ -96,18 +113,26 @@ impl Reservation {
         self.is_removal() && age.is_some_and(|age| age > TENTATIVE_TIMEOUT)
     }
 
-    /// Whether the `current` pod or claim shows that the API server has not carried out the removal.
-    pub(crate) fn was_refused(&self, current: &Object) -> bool {
+    /// Whether the `current` pod or claim shows that the API server has not carried out the removal so far.
+    pub(crate) fn is_outstanding(&self, current: &Object) -> bool {
         !current.is_terminating() && creation_time(current) == creation_time(&self.object)
+    }
+
+    /// Returns the time after which a removal that has not happened never will.
+    pub(crate) fn refusal_timeout(&self, inventory: &Inventory) -> Duration {
+        let Some(pod) = self.unseen_pod(inventory) else { return ADMISSION_TIMEOUT };
+
+        let is_held = inventory.budgets_of(&self.holder().namespace).iter().any(|budget| {
+            let healthy = budget.pods.iter().filter(|pod| inventory.pod(**pod).healthy).count();
+            budget.pods.contains(&pod) && healthy <= budget.min_healthy as usize
+        });
+        if is_held { REFUSAL_TIMEOUT } else { ADMISSION_TIMEOUT }
     }
 
     /// Returns the pod that is being removed, while an inventory shows neither that nor its replacement.
     fn unseen_pod(&self, inventory: &Inventory) -> Option<PodId> {
         let holder = Some(self.holder()).filter(|holder| holder.kind == EVICTION)?;
-        inventory.find_pod(&holder.namespace, &holder.name).filter(|id| {
-            let pod = inventory.pod(*id);
-            pod.healthy && pod.created <= creation_time(&self.object)
-        })
+        still_running(inventory, &holder.namespace, &holder.name, creation_time(&self.object))
     }
 
     /// Whether it is the removal of a pod that an inventory shows already.
@@ -117,6 +142,10 @@ impl Reservation {
 
     /// Changes an inventory as the removal will.
     pub(super) fn apply_removal(&self, inventory: &mut Inventory) {
+        if self.is_update() {
+            return self.apply_update(inventory);
+        }
+
         inventory.mark_unhealthy(self.unseen_pod(inventory).as_slice());
         let ObjectRef { kind, namespace, name, .. } = self.holder();
         if let Some(id) = inventory.database_with_claim(namespace, name).filter(|_| kind == CLAIM) {

@@ -306,6 +306,11 @@ impl fmt::Display for Reservation {
                 self.since
             );
         }
+        if self.is_update() {
+            let ObjectRef { namespace, name, .. } = self.holder();
+            return write!(f, "an update of {namespace}/{name} was reserved at {}", self.since);
+        }
+
         let state = match self.state {
             State::Tentative => "it was admitted and has not been observed yet",
             State::Confirmed => "it exists in the cluster",

@@ -66,6 +66,16 @@ pub(super) fn resolve(
             violation.enforcement = violation.enforcement.min(strictest);
         }
     }
+    // The failover of a drain is only announced, and needs no remedy.
+    let is_announced = |found: &Violation| {
+        found.reason == Reason::PrimaryAtRisk && found.enforcement == Enforcement::Warn
+    };
+    if violations.iter().all(is_announced)
+        && Maintenance::of(policies, case).is_some_and(Maintenance::is_unattended_drain)
+    {
+        return;
+    }
+
     let holding = applicable().find(|policy| {
         policy.drains.is_some_and(|drains| drains.when_stuck == Strictness::Deny)
             && policy.enforcement == Enforcement::Deny

@@ -5,6 +5,7 @@ use super::accepted_risks::is_accepted;
 use super::accepted_risks::reason::Reason as Risk;
 use super::context::LimitContext;
 use super::{Enforcement, Policy, PolicyCase, PolicySet, Reason, Violation};
+use crate::api::policy::Strictness;
 use crate::api::policy::drains::JudgeAs;
 use crate::api::policy::limits::Primary;
 use crate::model::assessment::{Assessment, Outage, RemovalHazard};
@@ -173,7 +174,30 @@ impl<'a> Maintenance<'a> {
         };
         let (code, message) =
             describe_hazard(&hazard, self.database, self.members, self.case.inventory);
-        Some(self.violation(context, code, message))
+        let mut violation = self.violation(context, code, message);
+
+        let is_strict =
+            context.policy.drains.is_some_and(|drains| drains.when_stuck == Strictness::Deny);
+        if hazard == RemovalHazard::Failover && self.is_unattended_drain() && !is_strict {
+            // In Audit mode, a violation would say that the policy denies this.
+            if self.database.hands_over() || violation.enforcement == Enforcement::Audit {
+                return None;
+            }
+            violation.enforcement = Enforcement::Warn;
+        }
+        Some(violation)
+    }
+
+    /// Whether a drain evicts these members, and no operator is moving the primary. Nothing would then do the switchover
+    /// that a denial asks for, and a failover stops writes for about as long.
+    pub(super) fn is_unattended_drain(self) -> bool {
+        let inventory = self.case.inventory;
+        let is_drained = |member: &PodId| {
+            inventory.pod(*member).node.is_some_and(|node| inventory.is_being_drained(node))
+        };
+        self.case.request.target.kind == "Eviction"
+            && self.members.iter().all(is_drained)
+            && !self.database.is_switching_over()
     }
 
     /// Whether a deletion is admitted if no retry could change its verdict. That of a lone member gets the answer of its

@@ -1,5 +1,7 @@
 //! A request as the change of one object, and the databases that consist of that object.
 
+use std::cell::OnceCell;
+
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request};
 use crate::guard::deletion;
@@ -13,6 +15,7 @@ pub(super) struct Change<'a> {
     pub(super) subject: ObjectRef,
     pub(super) old: Option<&'a Object>,
     pub(super) new: Option<&'a Object>,
+    databases: OnceCell<Vec<Affected<'a>>>,
 }
 
 /// A database as it is before the request.
@@ -40,7 +43,7 @@ impl<'a> Change<'a> {
         if is_idle
             || old.is_some_and(Object::is_terminating)
             || request.operation == Operation::Connect
-            || !["", "scale", "eviction"].contains(&request.subresource.as_str())
+            || !["", "scale", "eviction", "resize"].contains(&request.subresource.as_str())
         {
             return None;
         }
@@ -50,7 +53,14 @@ impl<'a> Change<'a> {
         }
         let is_going =
             inventory.namespace(&subject.namespace).is_some_and(Namespace::is_terminating);
-        (!is_going).then_some(Self { request, inventory, subject, old, new })
+        (!is_going).then_some(Self {
+            request,
+            inventory,
+            subject,
+            old,
+            new,
+            databases: OnceCell::new(),
+        })
     }
 
     pub(super) fn is_scale(&self) -> bool {
@@ -86,6 +96,10 @@ impl<'a> Change<'a> {
 
     /// Returns the databases that the object is a workload or a resource of.
     pub(super) fn databases(&self) -> Vec<Affected<'a>> {
+        self.databases.get_or_init(|| self.find_databases()).clone()
+    }
+
+    fn find_databases(&self) -> Vec<Affected<'a>> {
         let inventory = self.inventory;
         let consists_of_subject = |id: GroupId, group: &Group| match inventory.data(id) {
             Some(data) => data.owners.iter().any(|owner| self.is_subject(owner)),
@@ -96,6 +110,15 @@ impl<'a> Change<'a> {
             .filter(|(id, group)| group.database.is_some() && consists_of_subject(*id, group))
             .filter_map(|(id, _)| Affected::of(id, inventory))
             .collect()
+    }
+
+    /// Whether the workload in the request counts more Ready pods than the inventory has. A member that looks down
+    /// may then be back.
+    pub(super) fn is_ahead_of_inventory(&self, group: &Group) -> bool {
+        let reported = self.old.and_then(|old| old.at(&["status", "readyReplicas"])?.as_u64());
+        let members = self.members_of(group);
+        let ready = members.iter().filter(|member| self.inventory.pod(**member).is_ready()).count();
+        self.is_of_workload() && reported > u64::try_from(ready).ok()
     }
 
     /// Returns the members of a database that the object runs.

@@ -10,6 +10,9 @@ mod version;
 mod declared;
 mod restart;
 mod scale;
+mod rollout;
+mod departures;
+mod autoscaler;
 mod workload;
 mod part;
 mod operated;
@@ -27,6 +30,7 @@ use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
 use crate::chaos;
 use crate::guard::judge::{Verdict, controller};
+use crate::guard::members::ToReserve;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
 use change::Change;
@@ -40,20 +44,37 @@ pub(crate) use version::CONFIRM_VERSION;
 
 /// Returns the ways in which a request leaves databases worse off.
 pub(crate) fn harms(request: &Request, inventory: &Inventory) -> Vec<Harm> {
-    let Some(change) = Change::of(request, inventory) else {
-        return Vec::new();
-    };
+    Change::of(request, inventory).map_or_else(Vec::new, |change| effects(&change).0)
+}
+
+/// Returns the harms of a change, and what it takes even if it has none.
+fn effects(change: &Change<'_>) -> (Vec<Harm>, ToReserve) {
+    let mut to_reserve = ToReserve { departures: departures::of(change), archives: Vec::new() };
+    let mut harms = departures::harms(change, &to_reserve.departures);
+
     let subject = &change.subject;
-    let mut harms = match (subject.group.as_str(), subject.kind.as_str()) {
-        ("", "Node") => support::of_node(&change),
-        ("", "Pod") | ("policy", "Eviction") => support::of_pod(&change),
-        ("batch", "CronJob") => support::of_cron_job(&change),
-        _ if change.is_of_workload() => workload::harms(&change),
-        (group, _) if group.contains('.') => resource::harms(&change),
+    harms.extend(match (subject.group.as_str(), subject.kind.as_str()) {
+        ("", "Node") => support::of_node(change),
+        ("", "Pod") | ("policy", "Eviction") => support::of_pod(change),
+        ("batch", "CronJob") => support::of_cron_job(change),
+        autoscaler::KIND => autoscaler::harms(change),
+        _ if change.is_of_workload() => workload::harms(change),
+        (group, _) if group.contains('.') => resource::harms(change, &mut to_reserve.archives),
         _ => Vec::new(),
-    };
-    harms.extend(successor::harm(&change));
-    harms
+    });
+    harms.extend(successor::harm(change));
+
+    // A stale cache lacks the newest databases, but the request itself shows a new version or another volume.
+    if change.inventory.stale_for().is_some()
+        && change.databases().is_empty()
+        && let Some((old, new)) = change.versions().filter(|(_, new)| may_harm(new))
+    {
+        harms.extend(declared_harms((old, &declared::alone(old)), (new, &declared::alone(new))));
+    }
+
+    // No other request competes for a lone member.
+    to_reserve.departures.retain(|departure| change.inventory.group(departure.database).size > 1);
+    (harms, to_reserve)
 }
 
 /// Whether a change of this object can harm a database, judging by its kind.
@@ -61,6 +82,7 @@ pub(crate) fn may_harm(object: &Object) -> bool {
     let group = &object.reference().group;
     group == "apps"
         || object.is("batch", "CronJob")
+        || object.is(autoscaler::KIND.0, autoscaler::KIND.1)
         || group.contains('.') && !group.ends_with(".k8s.io")
 }
 
@@ -69,23 +91,26 @@ pub(crate) fn concerns(request: &Request, inventory: &Inventory) -> bool {
     Change::of(request, inventory).is_some_and(|change| !change.databases().is_empty())
 }
 
-/// Judges a request that leaves a protected database worse off. Returns `None` for any other.
+/// Returns the verdict on a request that leaves a protected database worse off, and what any request must reserve.
 pub(crate) fn judge(
     inventory: &Inventory,
     policies: &PolicySet,
     request: &Request,
     now: Timestamp,
-) -> Option<Verdict> {
-    let mut harms = harms(request, inventory);
-    // A repository shows neither claims nor backups, so only a request to a cluster is judged as a restore.
-    if let Some(change) = Change::of(request, inventory) {
-        harms.extend(restore::harms(&change, now));
-    }
+) -> (Option<Verdict>, ToReserve) {
+    let Some(change) = Change::of(request, inventory) else {
+        return (None, ToReserve::default());
+    };
 
-    if harms.is_empty() || is_by_controller(request, inventory, policies) {
-        return None;
+    let (mut harms, to_reserve) = effects(&change);
+    // A repository shows neither claims nor backups, so only a request to a cluster is judged as a restore.
+    harms.extend(restore::harms(&change, now));
+
+    if harms.is_empty() && to_reserve.is_empty() || is_by_controller(request, inventory, policies) {
+        return (None, ToReserve::default());
     }
-    Case { request, inventory, policies, now, author: Author::Sender }.verdict(&harms)
+    let case = Case { request, inventory, policies, now, author: Author::Sender };
+    (case.verdict(&harms), to_reserve)
 }
 
 /// Whether the sender carries out what was judged before, or knows more about the database than firebreak.

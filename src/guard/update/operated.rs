@@ -15,10 +15,14 @@ use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
 use crate::model::assessment::{Archive, Assessment, Plan, archives_of};
-use crate::model::inventory::Inventory;
+use crate::model::inventory::{ArchiveClaim, Inventory};
 use crate::operators::{DataFacts, DatabaseOperator, values_at};
 
-pub(super) fn of_resource(change: &Change<'_>, operator: &DatabaseOperator) -> Vec<Harm> {
+pub(super) fn of_resource(
+    change: &Change<'_>,
+    operator: &DatabaseOperator,
+    claims: &mut Vec<ArchiveClaim>,
+) -> Vec<Harm> {
     let databases = change.databases();
     let part =
         |resource: &Object| Part::in_cluster(resource, &change.subject.namespace, change.inventory);
@@ -27,7 +31,9 @@ pub(super) fn of_resource(change: &Change<'_>, operator: &DatabaseOperator) -> V
         let created =
             change.new.filter(|_| change.old.is_none() && !change.inventory.is_from_manifests());
         return Vec::from_iter(
-            created.and_then(|new| shared_archive(None, &part(new), operator, change.inventory)),
+            created.and_then(|new| {
+                shared_archive(None, &part(new), operator, change.inventory, claims)
+            }),
         );
     };
     if is_minor_upgrade(change, *first) {
@@ -53,7 +59,7 @@ pub(super) fn of_resource(change: &Change<'_>, operator: &DatabaseOperator) -> V
     }
     harms.extend(of_volume(*first, &before.resource, &after.resource, operator));
     harms.extend(of_backups(&before, &after, operator));
-    harms.extend(shared_archive(Some(&before), &after, operator, change.inventory));
+    harms.extend(shared_archive(Some(&before), &after, operator, change.inventory, claims));
     harms.extend(resource::of_restart(change, &databases, operator.settings.members));
     harms
         .into_iter()
@@ -109,7 +115,11 @@ fn scaled(
 }
 
 /// Returns the harm of a new version of a store or a schedule, or of its deletion, to the databases that use it.
-pub(super) fn of_setting(change: &Change<'_>, operator: &DatabaseOperator) -> Vec<Harm> {
+pub(super) fn of_setting(
+    change: &Change<'_>,
+    operator: &DatabaseOperator,
+    claims: &mut Vec<ArchiveClaim>,
+) -> Vec<Harm> {
     let inventory = change.inventory;
     let namespace = &change.subject.namespace;
     let is_other = |setting: &&Object| {
@@ -137,7 +147,8 @@ pub(super) fn of_setting(change: &Change<'_>, operator: &DatabaseOperator) -> Ve
         }
         if change.new.is_some() && !inventory.is_from_manifests() {
             harms.extend(
-                shared_archive(Some(&before), &after, operator, inventory).map(|harm| harm.to(id)),
+                shared_archive(Some(&before), &after, operator, inventory, claims)
+                    .map(|harm| harm.to(id)),
             );
         }
     }
@@ -162,6 +173,7 @@ fn of_unit(
         return (is_replaced && after.units().next().is_some()).then_some(harm);
     };
     let is_stopped = |database: Assessment<'_>| database.is_paused() || database.group.size == 0;
+    let has_spare = |database: Assessment<'_>| database.group.size > database.without(&[]).needs();
     let complaint = new.health().complaint().filter(|_| old.health().complaint().is_none());
     let harm = if is_stopped(old) {
         return None;
@@ -184,6 +196,11 @@ fn of_unit(
     } else if new.group.size == 1 && old.group.size > 1 {
         Harm::intent(format!(
             "leaves {} with one member, so nothing can take over from that",
+            affected.database.group
+        ))
+    } else if new.waits_for_standbys() && !has_spare(new) && has_spare(old) {
+        Harm::intent(format!(
+            "leaves {} without a spare synchronous standby, so every restart of a standby stops writes",
             affected.database.group
         ))
     } else {
@@ -247,6 +264,7 @@ fn shared_archive(
     after: &Part,
     operator: &DatabaseOperator,
     cluster: &Inventory,
+    claims: &mut Vec<ArchiveClaim>,
 ) -> Option<Harm> {
     let earlier = before.map(Part::archives).unwrap_or_default();
     let mut added = after.archives();
@@ -254,24 +272,42 @@ fn shared_archive(
     if added.is_empty() {
         return None;
     }
-    let own = after.units().next()?.group;
-    let setting = operator.data.archive.as_ref()?.field;
+
+    let writer = after.units().next()?.group;
+    let database = writer.to_string();
+    claims.extend(
+        added
+            .iter()
+            .map(|location| ArchiveClaim { archive: location.id(), database: database.clone() }),
+    );
+
     let others = cluster.groups().map(|(_, group)| group);
-    others
-        .filter(|other| other.api_group == own.api_group && other.resource() != own.resource())
-        .find_map(|other| {
-            let location = archives_of(cluster, other)?
-                .into_iter()
-                .find(|location| added.contains(location))?;
-            Some(Harm::surprise(
-                Reason::BackupArchiveShared,
-                format!(
-                    "has {own} write its log to {}, which is the archive of {other}",
-                    location.path
-                ),
-                format!("give it an archive of its own, with {setting}"),
-            ))
+    let of_cached = others
+        .filter(|other| {
+            other.api_group == writer.api_group && other.resource() != writer.resource()
         })
+        .find_map(|other| {
+            let archives = archives_of(cluster, other)?;
+            Some((added.iter().find(|location| archives.contains(location))?, other.to_string()))
+        });
+    let of_admitted = || {
+        let mut others =
+            cluster.claimed_archives().iter().filter(|claim| claim.database != database);
+        others.find_map(|claim| {
+            let location = added.iter().find(|location| location.id() == claim.archive)?;
+            Some((location, claim.database.clone()))
+        })
+    };
+
+    let (location, other) = of_cached.or_else(of_admitted)?;
+    Some(Harm::surprise(
+        Reason::BackupArchiveShared,
+        format!(
+            "has {database} write its log to {}, which is the archive of {other}",
+            location.path
+        ),
+        format!("give it an archive of its own, with {}", operator.data.archive.as_ref()?.field),
+    ))
 }
 
 /// Says how to have a write wait for no more standbys than a database of this size has.

@@ -9,20 +9,21 @@ use super::operated;
 use super::restart::{RESTARTED_AT, Restart};
 use super::version::Version;
 use crate::base::object::Object;
-use crate::model::inventory::Inventory;
+use crate::model::inventory::{ArchiveClaim, Inventory};
 use crate::operators::{DatabaseOperator, values_at};
 
 /// Fields of a spec with which operators stop a database, or their own work on it.
 const PAUSE_FIELDS: [&str; 6] = ["halted", "pause", "paused", "stop", "stopped", "suspend"];
 
-pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
+/// Adds to `claims` the archives that databases begin to use.
+pub(super) fn harms(change: &Change<'_>, claims: &mut Vec<ArchiveClaim>) -> Vec<Harm> {
     let kind = (change.subject.group.as_str(), change.subject.kind.as_str());
     for operator in DatabaseOperator::all() {
         if kind == (operator.group, operator.kind) {
-            return operated::of_resource(change, operator);
+            return operated::of_resource(change, operator, claims);
         }
         if operator.backup_setting_kinds().any(|setting| setting.pair() == kind) {
-            return operated::of_setting(change, operator);
+            return operated::of_setting(change, operator, claims);
         }
     }
     let Some((old, new)) = change.versions() else {

@@ -1,14 +1,18 @@
-//! Finds what a database is left with when one of its workloads runs fewer pods, or is deleted.
+//! Finds the members that a scale-down or the deletion of a workload takes away, and what their database is left with.
 
 use std::ops::Range;
+
+use serde_json::Value;
 
 use super::change::{Affected, Change};
 use super::harm::Harm;
 use crate::base::object::Object;
 use crate::guard::deletion::{self, name_list};
+use crate::guard::members::{Departure, Manner};
 use crate::guard::policy::Reason;
-use crate::model::assessment::{Outage, Outlook};
+use crate::model::assessment::{Assessment, Outage, Outlook};
 use crate::model::inventory::{EngineFacts, Pod, PodId};
+use crate::operators::{DatabaseOperator, values_at};
 
 /// Returns the numbers of pods that a workload asks for before and after.
 pub(super) fn replicas(change: &Change<'_>) -> (usize, usize) {
@@ -44,23 +48,67 @@ fn removed(change: &Change<'_>, members: &[PodId]) -> Vec<PodId> {
     members.iter().copied().filter(|member| has(&before, member) && !has(&after, member)).collect()
 }
 
-pub(super) fn harm(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> {
+pub(super) fn of_workload(change: &Change<'_>, affected: Affected<'_>) -> Option<Departure> {
     let Affected { id, database } = affected;
-    let group = database.group;
-    let gone = removed(change, &change.members_of(group));
-    let takes_live_member = gone.iter().any(|member| database.health().is_up(*member));
-    // What is down already, or has no clients, is no worse off.
-    if !takes_live_member || database.without(&[]).outage().is_some() {
-        return None;
-    }
+    let members = removed(change, &change.members_of(database.group));
+
+    // The guard on deletions speaks for the deletion of a whole database.
     let is_whole = change.inventory.data(id).is_some_and(|data| data.resource == change.owner());
-    if change.new.is_none() && is_whole {
-        // The guard on deletions speaks for that.
+    if members.is_empty() || change.new.is_none() && is_whole {
         return None;
     }
-    let outlook = outlook(change, affected, &gone);
+
+    let leaves_membership = EngineFacts(database.engine()).lists_members()
+        && members
+            .iter()
+            .all(|member| is_dropped_from_template(change, change.inventory.pod(*member)));
+    Some(Departure { database: id, members, manner: Manner::ScaleDown { leaves_membership } })
+}
+
+/// Returns the members that an operator removes when its resource asks for fewer, but not for none.
+pub(super) fn of_resource(
+    change: &Change<'_>,
+    affected: Affected<'_>,
+    operator: &DatabaseOperator,
+) -> Option<Departure> {
+    let path = if change.is_scale() { "spec.replicas" } else { operator.settings.size? };
+    let sizes = |resource: &Object| -> Vec<u64> {
+        let values = values_at(resource.value(), &path.replace("[]", ".*"));
+        values.into_iter().filter_map(Value::as_u64).collect()
+    };
+    let (before, after) = (sizes(change.old?), sizes(change.new?));
+    let stay = after.iter().sum::<u64>();
+    if before.len() != after.len() || stay == 0 || stay >= before.iter().sum() {
+        return None;
+    }
+
+    // An operator that manages each pod by itself spares the primary.
+    let Affected { id, database } = affected;
+    let spares_primary = !database.is_one_stateful_set();
+    let mut members = database.group.members.clone();
+    members.sort_by_key(|member| {
+        let is_spared = spares_primary && database.is_primary(*member);
+        (!is_spared, change.inventory.pod(*member).ordinal())
+    });
+
+    let members = members.split_off(members.len().min(usize::try_from(stay).ok()?));
+    let manner = Manner::ScaleDown { leaves_membership: true };
+    (!members.is_empty()).then_some(Departure { database: id, members, manner })
+}
+
+pub(super) fn harm(
+    change: &Change<'_>,
+    affected: Affected<'_>,
+    departure: &Departure,
+    outlook: Outlook<'_>,
+) -> Option<Harm> {
+    let database = affected.database;
+    let group = database.group;
+    let gone = &departure.members;
     let names = name_list(gone.iter().map(|member| change.inventory.pod(*member).name.as_str()));
-    let is_meant = replicas(change).1 == 0;
+    let is_workload = change.is_of_workload();
+    let is_meant = is_workload && replicas(change).1 == 0;
+
     let harm = match outlook.outage() {
         Some(Outage::NoMember) if is_meant => {
             Harm::intent(format!("stops {group}, which is down until it is scaled up again"))
@@ -68,39 +116,30 @@ pub(super) fn harm(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> 
         Some(_) if is_meant => {
             Harm::intent(format!("stops {names}, without which {group} takes no writes"))
         }
-        Some(Outage::NoQuorum) => lost_quorum(change, affected, outlook, &gone),
+        Some(Outage::NoQuorum)
+            if outlook.lost_primary().is_some() && database.waits_for_standbys() =>
+        {
+            Harm::surprise(
+                Reason::PrimaryAtRisk,
+                format!(
+                    "stops {names}, and only a synchronous standby can take over from the primary of {group}"
+                ),
+                "first switch over to a member that stays",
+            )
+        }
+        Some(Outage::NoQuorum) => lost_quorum(change, affected, outlook, departure),
         Some(Outage::NoMember | Outage::NoSuccessor) => Harm::surprise(
             Reason::PrimaryAtRisk,
             format!("stops {names}, and no member of {group} that stays can take over"),
             "first make a member that stays healthy, and the primary",
         ),
-        None if outlook.count_up() == 1 => Harm::intent(format!(
+        // `operated` says this of a resource, by what its operator would build.
+        None if is_workload && database.without(gone).count_up() == 1 => Harm::intent(format!(
             "stops {names}, and leaves {group} with one member, so nothing can take over from that"
         )),
         None => return None,
     };
-    Some(harm.to(id))
-}
-
-/// Returns the database without these members, with the quorum that it then needs.
-fn outlook<'a>(
-    change: &Change<'_>,
-    Affected { database, .. }: Affected<'a>,
-    gone: &'a [PodId],
-) -> Outlook<'a> {
-    let pods = || gone.iter().map(|member| change.inventory.pod(*member));
-    let leaves_by_itself = pods().all(|pod| pod.leaves_when_stopped());
-    let is_unlisted = EngineFacts(database.engine()).lists_members()
-        && pods().all(|pod| is_dropped_from_template(change, pod));
-    if !database.has_fixed_membership() || leaves_by_itself || is_unlisted {
-        return database.without(gone).without_quorum();
-    }
-    // A database that works although it could not with its former members has had them removed.
-    if database.without(&[]).with_former_members().outage().is_none() {
-        database.without(gone).with_former_members()
-    } else {
-        database.without(gone)
-    }
+    Some(harm)
 }
 
 /// Whether the update takes a pod out of the list of servers with which the others restart.
@@ -114,20 +153,28 @@ fn is_dropped_from_template(change: &Change<'_>, pod: &Pod) -> bool {
     change.versions().is_some_and(|(old, new)| names_pod(old) && !names_pod(new))
 }
 
+/// Names what can take a further member of a database whose members are all up.
+pub(super) fn other_cause(database: Assessment<'_>) -> &'static str {
+    if database.is_rolling_out() { "its rollout" } else { "the live chaos" }
+}
+
 fn lost_quorum(
     change: &Change<'_>,
     affected: Affected<'_>,
     outlook: Outlook<'_>,
-    gone: &[PodId],
+    departure: &Departure,
 ) -> Harm {
     let database = affected.database;
     let group = database.group;
-    let pods = gone.iter().map(|member| change.inventory.pod(*member));
+    let pods = departure.members.iter().map(|member| change.inventory.pod(*member));
     let last = pods.max_by_key(|pod| pod.ordinal()).map_or("", |pod| pod.name.as_str());
     let engine = EngineFacts(database.engine());
     let safe_way = match engine.member_removal() {
         _ if database.health().lacks_members() => {
             "first bring back the members that are down".to_owned()
+        }
+        _ if departure.outlook(database, &departure.members, change.inventory).outage().is_none() => {
+            format!("retry after {} has ended", other_cause(database))
         }
         _ if change.inventory.is_operated(affected.id) => {
             "change the size in its custom resource, so that its operator removes the members"

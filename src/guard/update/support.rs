@@ -6,68 +6,142 @@ use super::scale;
 use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::guard::policy::{Reason, describe_hazard, drain_command};
-use crate::model::inventory::{DependencyRole, Group, GroupId, Inventory, PodId};
+use crate::model::assessment::{Assessment, CopyLoss, ephemeral_engine, is_cache};
+use crate::model::inventory::{
+    Dependency, DependencyRole, Group, GroupId, Inventory, NodeId, Part, PodId, UnclaimedData,
+};
 use crate::operators::DatabaseOperator;
 
 fn all_databases(inventory: &Inventory) -> impl Iterator<Item = Affected<'_>> {
     inventory.groups().filter_map(|(id, _)| Affected::of(id, inventory))
 }
 
-/// Kubernetes deletes all pods of a node that is gone, at once and whatever their budgets say.
+/// Kubernetes deletes all pods of a node that is gone, at once and whatever their budgets say. Its disks go with the machine.
 pub(super) fn of_node(change: &Change<'_>) -> Vec<Harm> {
-    if change.new.is_some() {
+    let inventory = change.inventory;
+    let found = inventory.nodes().find(|(_, node)| node.name == change.subject.name);
+    let (None, Some((node, _))) = (change.new, found) else {
         return Vec::new();
-    }
-    let (inventory, node) = (change.inventory, &change.subject.name);
-    let harm = |Affected { id, database }: Affected<'_>| {
-        let is_on_node = |member: &PodId| inventory.pod(*member).node_name == *node;
-        let members: Vec<PodId> = database.health().members_up().filter(is_on_node).collect();
-        if members.is_empty() {
-            return None;
-        }
-        let (code, cause) =
-            describe_hazard(&database.removal_hazard(&members)?, database, &members, inventory);
-        let safe_way = Advice::run("drain the node first, and then retry", drain_command(node));
-        Some(Harm::surprise(code, format!("takes all pods of the node: {cause}"), safe_way).to(id))
     };
-    all_databases(inventory).filter_map(harm).collect()
+
+    let mut harms = Vec::new();
+    for (id, group) in inventory.groups() {
+        let harm = match Affected::of(id, inventory) {
+            Some(affected) => {
+                of_disks(affected, node, inventory).or_else(|| of_pods(affected, node, inventory))
+            }
+            None => of_host_path(group, node, inventory),
+        };
+        harms.extend(harm.map(|harm| harm.to(id)));
+    }
+    harms
 }
 
-/// An operator waits for its plugin before it promotes a standby, and a drain may be waiting for that promotion.
+fn only_copy(group: &Group) -> Harm {
+    Harm::surprise(
+        Reason::DatabaseRemoved,
+        format!("takes the node whose disk has the only copy of {group}"),
+        "first move the data to another node, or take a backup to restore it from",
+    )
+}
+
+fn of_disks(affected: Affected<'_>, node: NodeId, inventory: &Inventory) -> Option<Harm> {
+    let database = affected.database;
+    if database.loss_with_disks_of(node) == Some(CopyLoss::Last) && !is_cache(database.engine()) {
+        return Some(only_copy(database.group));
+    }
+
+    let loss = database.storage_loss(&[], |part| part.nodes(inventory).any(|host| host == node))?;
+    Some(Harm::surprise(
+        Reason::DependencyLost,
+        format!("takes {}, without which {} stops", loss.describe(), database.group),
+        loss.storage.remedy,
+    ))
+}
+
+/// Returns the harm to a server without a claim, whose members and primary are unknown.
+fn of_host_path(group: &Group, node: NodeId, inventory: &Inventory) -> Option<Harm> {
+    let is_on_disk = |member: &PodId| {
+        let pod = inventory.pod(*member);
+        pod.node == Some(node) && pod.unclaimed_data == Some(UnclaimedData::HostPath)
+    };
+    let has_data =
+        group.members.iter().any(is_on_disk) && ephemeral_engine(inventory, group).is_some();
+    has_data.then(|| only_copy(group))
+}
+
+fn of_pods(affected: Affected<'_>, node: NodeId, inventory: &Inventory) -> Option<Harm> {
+    let database = affected.database;
+    let is_on_node = |member: &PodId| inventory.pod(*member).node == Some(node);
+    let members: Vec<PodId> = database.health().members_up().filter(is_on_node).collect();
+    if members.is_empty() {
+        return None;
+    }
+
+    let (code, cause) =
+        describe_hazard(&database.removal_hazard(&members)?, database, &members, inventory);
+    let drain = drain_command(&inventory.node(node).name);
+    let safe_way = Advice::run("drain the node first, and then retry", drain);
+    Some(Harm::surprise(code, format!("takes all pods of the node: {cause}"), safe_way))
+}
+
+/// Returns the harms of removing a pod that databases need: of their storage, their operator or its plugin.
 pub(super) fn of_pod(change: &Change<'_>) -> Vec<Harm> {
     let inventory = change.inventory;
     let is_removal = change.new.is_none() || change.subject.kind == "Eviction";
-    let Some(pod) =
-        inventory.find_pod(&change.subject.namespace, &change.subject.name).filter(|_| is_removal)
-    else {
+    let pod = inventory.find_pod(&change.subject.namespace, &change.subject.name);
+    let Some(pod) = pod.filter(|pod| is_removal && inventory.pod(*pod).healthy) else {
         return Vec::new();
     };
+
+    let has_pod = |part: &Part| part.pods.contains(&pod);
     let mut harms = Vec::new();
-    for dependency in inventory
-        .dependencies_in(inventory.pod(pod).group)
-        .map(|index| &inventory.dependencies()[index])
-    {
-        let is_last = inventory.pod(pod).healthy
-            && dependency.intact(inventory).all(|part| part.pods.contains(&pod));
-        if dependency.role != DependencyRole::Plugin || !is_last {
+    for index in inventory.dependencies_in(inventory.pod(pod).group) {
+        let dependency = &inventory.dependencies()[index];
+        if !dependency.intact(inventory).any(has_pod)
+            || dependency.left_without(inventory, has_pod).is_none()
+        {
             continue;
         }
-        let databases = dependency.databases.iter().filter_map(|id| Affected::of(*id, inventory));
+
         for Affected { id, database } in
-            databases.filter(|affected| affected.database.is_switching_over())
+            dependency.databases.iter().filter_map(|id| Affected::of(*id, inventory))
         {
-            let harm = Harm::surprise(
-                Reason::DependencyLost,
-                format!(
-                    "takes the last pod of {}, without which the switchover of {} cannot finish",
-                    dependency.name, database.group
-                ),
-                "retry when the switchover has finished",
-            );
-            harms.push(Harm { way_past: WayPast::Retry, ..harm.to(id) });
+            let harm = match dependency.role {
+                DependencyRole::Storage => of_storage(database, has_pod),
+                DependencyRole::Operator | DependencyRole::Plugin => {
+                    of_switchover(database, dependency)
+                }
+                DependencyRole::Proxy => None,
+            };
+            let harm = harm.map(|harm| Harm { way_past: WayPast::Retry, ..harm.to(id) });
+            harms.extend(harm.filter(|harm| !harms.contains(harm)));
         }
     }
     harms
+}
+
+/// A drain may be waiting for that very switchover.
+fn of_switchover(database: Assessment<'_>, dependency: &Dependency) -> Option<Harm> {
+    let effect = format!(
+        "takes the last pod of {}, without which the switchover of {} cannot finish",
+        dependency.name, database.group
+    );
+    database.is_switching_over().then(|| {
+        Harm::surprise(Reason::DependencyLost, effect, "retry when the switchover has finished")
+    })
+}
+
+fn of_storage(database: Assessment<'_>, is_lost: impl Fn(&Part) -> bool) -> Option<Harm> {
+    let loss = database.storage_loss(&[], is_lost)?;
+    let effect = format!("takes {}, without which {} stops", loss.describe(), database.group);
+
+    // A drain waits only for what can change.
+    Some(if loss.may_pass() {
+        Harm::surprise(Reason::DependencyLost, effect, "retry when its other copies are healthy")
+    } else {
+        Harm::intent(effect)
+    })
 }
 
 /// Returns a warning for the databases of an operator whose Deployment is stopped or deleted.

@@ -3,6 +3,7 @@
 use super::change::{Affected, Change};
 use super::harm::Harm;
 use super::restart::Restart;
+use super::rollout::{rolled_ordinals, rolls_by_itself};
 use super::version::{Upgrade, Version};
 use super::{scale, support};
 use crate::base::advice::{Advice, advice, command};
@@ -17,7 +18,6 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
     let mut harms = Vec::new();
     let databases = change.databases();
     for affected in &databases {
-        harms.extend(scale::harm(change, *affected));
         harms.extend(second_replica(change, *affected));
         if let Some(rollout) = Rollout::of(change, *affected) {
             harms.extend(rollout.harms().map(|harm| harm.to(affected.id)));
@@ -37,15 +37,9 @@ fn changes_template(old: &Object, new: &Object) -> bool {
         .any(|field| old.at(&["spec", field]) != new.at(&["spec", field]))
 }
 
-/// Whether a workload replaces its pods by itself when its template changes.
-fn rolls_by_itself(workload: &Object) -> bool {
-    let spec = &workload.value()["spec"];
-    spec["updateStrategy"]["type"] != "OnDelete" && spec["paused"] != true
-}
-
 /// A new pod template for the members of a database.
-struct Rollout<'c> {
-    change: &'c Change<'c>,
+struct Rollout<'r, 'c> {
+    change: &'r Change<'c>,
     affected: Affected<'c>,
     members: Vec<PodId>,
     old: &'c Object,
@@ -54,8 +48,8 @@ struct Rollout<'c> {
     after: DataLayout<'c>,
 }
 
-impl<'c> Rollout<'c> {
-    fn of(change: &'c Change<'c>, affected: Affected<'c>) -> Option<Self> {
+impl<'r, 'c> Rollout<'r, 'c> {
+    fn of(change: &'r Change<'c>, affected: Affected<'c>) -> Option<Self> {
         let (old, new) = change.versions().filter(|(old, new)| changes_template(old, new))?;
         let (before, after) = DataLayout::of(old).zip(DataLayout::of(new))?;
         let members = change.members_of(affected.database.group);
@@ -211,11 +205,11 @@ impl<'c> Rollout<'c> {
 
     fn of_nodes(&self) -> Option<Harm> {
         let [old, new] = [self.old, self.new].map(|workload| &workload.value()["spec"]["template"]);
-        let spec = &self.new.value()["spec"];
-        let partition = spec["updateStrategy"]["rollingUpdate"]["partition"].as_u64().unwrap_or(0);
+        let rolled = rolled_ordinals(self.new);
         let is_replaced = |member: &PodId| {
             let ordinal = self.change.inventory.pod(*member).ordinal();
-            ordinal.is_none_or(|ordinal| u64::from(ordinal) >= partition)
+            !self.new.is("apps", "StatefulSet")
+                || ordinal.is_none_or(|ordinal| ordinal >= rolled.start)
         };
         let replaced: Vec<PodId> = self.members.iter().copied().filter(is_replaced).collect();
         Restart::of_templates(old, new).harm(self.affected, &replaced, self.change.inventory)

@@ -4,6 +4,7 @@ use jiff::Timestamp;
 
 use super::Assessment;
 use super::survival::{Placement, host_of};
+use crate::model::inventory::UnclaimedData;
 use crate::model::inventory::{BackupStore, Pod, RestorePoint, basename};
 
 /// Images of the S3 servers that store buckets on their own volumes. A gateway, such as Ceph's, does not.
@@ -36,7 +37,7 @@ impl<'a> Assessment<'a> {
         if !pods().all(is_bucket_server) {
             return None;
         }
-        if pods().all(|pod| pod.has_data_in_empty_dir) {
+        if pods().all(|pod| pod.unclaimed_data == Some(UnclaimedData::EmptyDir)) {
             return Some(BucketHazard::EmptyDir(&first.name));
         }
         pods()

@@ -24,6 +24,8 @@ pub(crate) enum Absence<'a> {
     Container(&'a ContainerTrouble),
     /// It is Ready, and has stayed on an old timeline.
     Stuck,
+    /// It is Ready, but the database says that it does not work, in this clause.
+    Reported(&'a str),
     /// It runs, and fails its readiness probe or its profile's check.
     NotReady,
 }
@@ -75,6 +77,8 @@ impl<'a> Assessment<'a> {
             Absence::Unscheduled
         } else if self.health().is_stuck(member) {
             Absence::Stuck
+        } else if let Some(fault) = self.health().reported_fault(member) {
+            Absence::Reported(fault)
         } else if let Some(trouble) = trouble.filter(is_current) {
             Absence::Container(trouble)
         } else {

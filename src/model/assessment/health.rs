@@ -67,6 +67,12 @@ impl<'a> Health<'a> {
         self.database.replication.stuck.contains(&member)
     }
 
+    /// Returns the clause in which a member that is Ready says why it does not work.
+    pub(crate) fn reported_fault(self, member: PodId) -> Option<&'a str> {
+        let mut faults = self.database.replication.reported_faults.iter();
+        faults.find(|(id, _)| *id == member).map(|(_, fault)| fault.as_str())
+    }
+
     /// Whether a member would not work even if it became Ready. A run reads readiness from the API server, which is
     /// ahead of the inventory.
     pub(crate) fn is_down_despite_readiness(self, member: PodId) -> bool {
@@ -113,6 +119,10 @@ impl<'a> Health<'a> {
 
     pub(crate) fn describe_members(self) -> String {
         let count = format!("{} of {} members are healthy", self.count_up(), self.group.size);
+        if let Some((member, fault)) = self.database.replication.reported_faults.first() {
+            return format!("{count}; {} is Ready, but {fault}", self.inventory.pod(*member).name);
+        }
+
         match self.names(&self.database.replication.stuck) {
             Some(stuck) => format!(
                 "{count}, because {stuck} stayed on an old timeline after the last failover"
@@ -247,6 +257,18 @@ impl<'a> Health<'a> {
             "replication to {names} is assumed, because no report since the last failover shows it; \
              set `spec.probes.readiness.type: streaming` to have it checked"
         ))
+    }
+
+    /// States that members of an earlier scale-down count for the quorum, if any do.
+    pub(crate) fn former_members(self) -> Option<String> {
+        let former = &self.database.replication.former_members;
+        (!former.is_empty()).then(|| {
+            format!(
+                "its quorum counts the former members {}, whose claims are left; \
+                 if they were taken out of the membership, delete those claims",
+                former.join(" and ")
+            )
+        })
     }
 
     /// Says so if it is a replica cluster, whose leader is no primary.

@@ -21,6 +21,7 @@ mod losses;
 mod volumes;
 mod outlook;
 mod removal;
+mod storage;
 mod way_back;
 mod remnants;
 mod spare;

@@ -11,8 +11,6 @@ pub(crate) struct Outlook<'a> {
     database: Assessment<'a>,
     gone: &'a [PodId],
     membership: Membership,
-    /// Number of earlier members that have no pod, and may still count for the quorum.
-    absent: u32,
 }
 
 /// What becomes of the votes of the members that are gone.
@@ -21,6 +19,8 @@ enum Membership {
     Fixed,
     /// The others form a smaller quorum.
     Shrinks,
+    /// A majority is then one of this many votes.
+    Votes(u32),
     Unknown,
 }
 
@@ -50,7 +50,7 @@ pub(crate) enum CopyLoss {
 impl<'a> Assessment<'a> {
     /// Returns the database while these members are away. With none, that is the database as it is.
     pub(crate) fn without(self, gone: &'a [PodId]) -> Outlook<'a> {
-        Outlook { database: self, gone, membership: Membership::Fixed, absent: 0 }
+        Outlook { database: self, gone, membership: Membership::Fixed }
     }
 
     /// Whether the claim of a member is being deleted. It runs on that claim until its pod stops.
@@ -108,25 +108,29 @@ impl<'a> Assessment<'a> {
     /// Whether a member that has lost its pod is known to go on counting for the quorum. For some engines the
     /// quorum is only the cautious guess that chaos is judged by, which is no evidence against an update.
     pub(crate) fn has_fixed_membership(self) -> bool {
-        let engine = EngineFacts(self.engine());
-        let is_known = engine.member_removal().is_some()
-            || self.group.profile().is_some()
-            || DatabaseOperator::of_database(self.group).is_some();
-        is_known && !engine.leaves_quorum()
+        let is_operated = DatabaseOperator::of_database(self.group).is_some();
+        self.database.remembers_members()
+            || is_operated && !EngineFacts(self.engine()).leaves_quorum()
     }
 
-    /// Counts the claims that an earlier scale-down has left. Nothing shows that their members were removed.
-    fn former_members(self) -> u32 {
-        let data = self.id().and_then(|id| self.inventory.data(id));
-        let volumes = data.into_iter().flat_map(|data| &data.volumes);
-        let mut members: Vec<_> = volumes
-            .filter(|volume| volume.state == ClaimState::InUse)
-            .filter_map(|volume| volume.template.as_ref())
-            .map(|origin| (&origin.stateful_set, origin.ordinal))
-            .collect();
-        members.sort_unstable();
-        members.dedup();
-        to_u32(members.len()).saturating_sub(self.group.size)
+    /// Whether all members are pods of one StatefulSet, so that a scale-down takes the highest ordinals.
+    pub(crate) fn is_one_stateful_set(self) -> bool {
+        let mut owners = self.group.members.iter().map(|member| &self.inventory.pod(*member).owner);
+        let Some(Some(first)) = owners.next() else { return false };
+        first.kind == "StatefulSet" && owners.all(|owner| owner.as_ref() == Some(first))
+    }
+
+    /// Whether any member could take over if it were healthy.
+    pub(crate) fn has_standbys(self) -> bool {
+        !self.database.standbys.is_empty()
+    }
+
+    pub(crate) fn waits_for_standbys(self) -> bool {
+        matches!(self.database.quorum, Quorum::Standbys(1..))
+    }
+
+    pub(crate) fn is_rolling_out(self) -> bool {
+        self.database.replication.is_rolling_out
     }
 }
 
@@ -141,13 +145,18 @@ impl Outlook<'_> {
         Self { membership: Membership::Unknown, ..self }
     }
 
-    /// Counts the members of earlier scale-downs, so that several small steps do not pass where one large step fails.
-    pub(crate) fn with_former_members(self) -> Self {
-        Self { absent: self.database.former_members(), ..self }
+    /// Takes members out of the membership, so that this many votes are left.
+    pub(crate) fn with_votes(self, votes: u32) -> Self {
+        match self.database.database.quorum {
+            Quorum::Majority(_) => Self { membership: Membership::Votes(votes), ..self },
+            Quorum::AtLeast(_) | Quorum::Standbys(_) | Quorum::None => self.without_quorum(),
+        }
     }
 
     fn stays(self, member: PodId) -> bool {
-        self.database.health().is_up(member) && !self.gone.contains(&member)
+        self.database.health().is_up(member)
+            && !self.gone.contains(&member)
+            && !self.database.database.replication.leaving.contains(&member)
     }
 
     /// Counts the members that work.
@@ -157,9 +166,11 @@ impl Outlook<'_> {
 
     /// Returns the number of members without which it has no quorum.
     pub(crate) fn needs(self) -> u32 {
-        match self.database.database.quorum {
-            Quorum::Majority(votes) => Quorum::Majority(votes.saturating_add(self.absent)).needs(),
-            other @ (Quorum::AtLeast(_) | Quorum::Standbys(_) | Quorum::None) => other.needs(),
+        match self.membership {
+            Membership::Votes(votes) => Quorum::Majority(votes).needs(),
+            Membership::Fixed | Membership::Shrinks | Membership::Unknown => {
+                self.database.database.quorum.needs()
+            }
         }
     }
 
@@ -177,11 +188,15 @@ impl Outlook<'_> {
     fn has_quorum_of(self, counts: impl Fn(PodId) -> bool) -> bool {
         match (self.membership, self.database.database.quorum) {
             // Shards do not move to the other members by themselves.
-            (Membership::Fixed, _) | (Membership::Shrinks, Quorum::AtLeast(_)) => {}
-            (Membership::Shrinks | Membership::Unknown, _) => return true,
+            (Membership::Fixed, _) | (Membership::Shrinks, Quorum::AtLeast(_)) => {
+                self.database.health().has_quorum_of(counts)
+            }
+            (Membership::Votes(_), _) => {
+                let members = self.database.group.members.iter();
+                to_u32(members.filter(|member| counts(**member)).count()) >= self.needs()
+            }
+            (Membership::Shrinks | Membership::Unknown, _) => true,
         }
-        let counted = self.database.group.members.iter().filter(|member| counts(**member)).count();
-        to_u32(counted) >= self.needs() && self.database.health().has_quorum_of(counts)
     }
 
     /// Returns a member that is gone and is known to be the primary.

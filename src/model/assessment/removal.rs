@@ -1,6 +1,7 @@
 //! Whether a database can spare the pods of some members now.
 
 use super::{Archive, Assessment, Outage};
+use crate::model::inventory::EngineFacts;
 use crate::model::inventory::{PodId, Writer};
 use crate::operators::DatabaseOperator;
 
@@ -66,6 +67,11 @@ impl Assessment<'_> {
         ))
     }
 
+    /// Whether its primary hands over before it stops, so that a switchover would gain nothing.
+    pub(crate) fn hands_over(self) -> bool {
+        EngineFacts(self.engine()).hands_over()
+    }
+
     /// Whether a member is known to be the primary.
     pub(crate) fn is_primary(self, member: PodId) -> bool {
         matches!(&self.database.writer, Writer::Known(primaries) if primaries.contains(&member))
@@ -84,12 +90,16 @@ impl Assessment<'_> {
 
     /// Whether its primary is changing, or its operator is about to change that because of a drain.
     pub(crate) fn is_switching_over(self) -> bool {
+        if self.database.replication.is_switching {
+            return true;
+        }
         let Writer::Known(primaries) = &self.database.writer else {
             return false;
         };
+
         let is_leaving = |primary: &PodId| {
             let node = self.inventory.pod(*primary).node;
-            node.is_some_and(|node| self.inventory.is_cordoned(node))
+            node.is_some_and(|node| self.inventory.is_being_drained(node))
                 && self.automatic_successor(*primary).is_some()
         };
         primaries.len() > 1 || primaries.iter().any(is_leaving)

@@ -1,5 +1,6 @@
 //! Whether the data of a database is safe on its volumes.
 
+use crate::model::inventory::UnclaimedData;
 use crate::model::inventory::{Group, GroupId, Inventory};
 
 /// A way in which ordinary work, such as a drain or an update, destroys data.
@@ -7,6 +8,8 @@ use crate::model::inventory::{Group, GroupId, Inventory};
 pub(crate) enum VolumeHazard<'a> {
     /// Every member keeps its data in an emptyDir.
     EmptyDir,
+    /// Every member keeps its data in a hostPath, and may start on another node without it.
+    HostPath,
     /// The server writes to this directory, which is on none of its claims.
     Unmounted(&'a str),
     /// An update starts a second server on the claim of the first.
@@ -29,9 +32,17 @@ pub(crate) fn volume_hazard(inventory: &Inventory, id: GroupId) -> Option<Volume
     let members = || group.members.iter().map(|member| inventory.pod(*member));
     let first = members().next()?;
     let has_claims = inventory.data(id).is_some_and(|data| !data.volumes.is_empty());
-    if !has_claims && members().all(|pod| pod.has_data_in_empty_dir && pod.claims.is_empty()) {
+    let all_use = |kind| !has_claims && members().all(|pod| pod.unclaimed_data == Some(kind));
+    if all_use(UnclaimedData::EmptyDir) {
         return Some(VolumeHazard::EmptyDir);
     }
+    if all_use(UnclaimedData::HostPath)
+        && inventory.nodes().nth(1).is_some()
+        && !members().all(|pod| inventory.is_tied_to_its_node(pod))
+    {
+        return Some(VolumeHazard::HostPath);
+    }
+
     // An operator configures its servers in ways that are not read.
     if inventory.is_operated(id) {
         return None;

@@ -85,6 +85,7 @@ pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
 pub(crate) use objects::spread::SpreadRule;
 pub(crate) use objects::template::ContainerPort;
+pub(crate) use objects::template::UnclaimedData;
 pub(crate) use objects::volumes::{
     FIRST_POLICY, INSPECTION_PREFIX, Keeping, VOLUME_CREATED, Volume,
 };
@@ -150,10 +151,25 @@ pub struct Inventory {
     versions: Arc<BTreeMap<ObjectRef, ObjectVersion>>,
     stops: Arc<Vec<ActiveStop>>,
     unavailable: Option<String>,
+    /// For how long the watches have been silent, if that is too long.
+    stale_for: Option<std::time::Duration>,
+    /// What the watches had reported until then. Only [`Self::or_last_known`] gives it out.
+    last_known: Option<Arc<Self>>,
+    assumes_drains: bool,
+    claimed_archives: Vec<ArchiveClaim>,
     trimmed_objects: Option<Arc<TrimmedObjects>>,
     foreign_claims: Option<Arc<backups::foreign::ForeignClaims>>,
     departed: Arc<data::departed::Departures>,
     predecessors: Arc<data::predecessor::Predecessors>,
+}
+
+/// The use of an archive by a database, which an admitted request is about to begin.
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
+pub(crate) struct ArchiveClaim {
+    /// A hash of the archive's address, which may hold a login.
+    pub(crate) archive: String,
+    /// The database, as messages name it.
+    pub(crate) database: String,
 }
 
 /// Cluster state that belongs to no section.

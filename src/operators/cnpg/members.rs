@@ -45,6 +45,7 @@ const BUSY_PHASES: &[&str] = &[
 const RECOVERY_PHASES: &[&str] = &["Creating", "Failing over", "Waiting for the instances"];
 
 pub(super) const CLUSTER: &str = "cnpg.io/cluster";
+const FENCED: &str = "cnpg.io/fencedInstances";
 pub(super) const POD_ROLE: &str = "cnpg.io/podRole";
 pub(super) const ROLE: &str = "cnpg.io/instanceRole";
 
@@ -125,8 +126,7 @@ fn standbys(evidence: &Evidence<'_>, writers: &[PodId]) -> Vec<PodId> {
     if disabled || quorum.is_some_and(|it| !lists_standbys(it)) {
         return Vec::new();
     }
-    let fenced = fenced(evidence);
-    let fenced = |pod: &Pod| fenced.iter().any(|it| it == "*" || *it == pod.name);
+    let fenced = |pod: &Pod| evidence.resource.is_some_and(|cluster| is_fenced(cluster, &pod.name));
     let mut standbys = evidence.members_where(|pod| role(pod) == "replica" && !fenced(pod));
     standbys.retain(|id| !writers.contains(id));
     standbys
@@ -155,11 +155,16 @@ fn commit_wait(evidence: &Evidence<'_>) -> CommitWait {
 }
 
 /// Returns the fenced instances, or `*` (all) if the annotation cannot be parsed.
-fn fenced(evidence: &Evidence<'_>) -> Vec<String> {
-    match evidence.annotation("cnpg.io/fencedInstances") {
-        "" => Vec::new(),
-        annotation => serde_json::from_str(annotation).unwrap_or_else(|_| vec!["*".to_owned()]),
+fn fenced(annotation: &str) -> Vec<String> {
+    if annotation.is_empty() {
+        return Vec::new();
     }
+    serde_json::from_str(annotation).unwrap_or_else(|_| vec!["*".to_owned()])
+}
+
+pub(super) fn is_fenced(cluster: &Object, pod: &str) -> bool {
+    let names = fenced(cluster.annotation(FENCED).unwrap_or_default());
+    names.iter().any(|name| name == "*" || name == pod)
 }
 
 /// Returns how many standbys must remain in addition to the primary (one more if it is lost):
@@ -223,7 +228,7 @@ fn potential_standbys(evidence: &Evidence<'_>, settings: &Value) -> u32 {
 }
 
 fn unhealthy(evidence: &Evidence<'_>) -> Option<String> {
-    if !fenced(evidence).is_empty() {
+    if !fenced(evidence.annotation(FENCED)).is_empty() {
         return Some("some of its instances are fenced".to_owned());
     }
     if evidence.annotation("cnpg.io/reconciliationLoop") == "disabled" {

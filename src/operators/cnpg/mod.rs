@@ -146,6 +146,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
             ))
         },
         leaves_cordoned_node: true,
+        is_fenced: Some(members::is_fenced),
         archives_before_rejoining: true,
         members: "spec",
         separates: |spec| {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::base::object::Object;
+use crate::base::stable_hash::stable_hash;
 use crate::model::inventory::cache::world::namespace;
 
 /// How an operator's resource names the archives of its log.
@@ -24,6 +25,12 @@ pub(crate) struct ArchiveLocation {
 }
 
 impl ArchiveLocation {
+    /// Returns a short name that only this place has.
+    pub(crate) fn id(&self) -> String {
+        let parts = [self.scope.as_str(), &self.endpoint, &self.path].join("\n");
+        format!("{:016x}", stable_hash(parts.bytes()))
+    }
+
     /// Takes the resource that names the archive, and the parts of its path.
     pub(in crate::operators) fn new(resource: &Object, endpoint: &str, parts: &[&str]) -> Self {
         let endpoint = endpoint.trim_end_matches('/');

@@ -27,6 +27,8 @@ pub(crate) struct Settings {
     pub(crate) switchover: fn(Standby<'_>) -> Promotion,
     /// Whether the operator switches over by itself when the primary's node is cordoned.
     pub(crate) leaves_cordoned_node: bool,
+    /// Whether a resource has its operator stop the server in the pod of this name.
+    pub(crate) is_fenced: Option<fn(&Object, &str) -> bool>,
     /// Whether a former primary must archive its log before it starts as a standby.
     pub(crate) archives_before_rejoining: bool,
     /// Path, for [`values_at`], of the members' part of the resource.
@@ -150,6 +152,7 @@ impl Settings {
             Promotion::ByHand(format!("promote {pod} with the database's own tools").into())
         },
         leaves_cordoned_node: false,
+        is_fenced: None,
         archives_before_rejoining: false,
         members: "spec",
         separates: |members| Some(has_hard_rule(members, &members["affinity"]["podAntiAffinity"])),

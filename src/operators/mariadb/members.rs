@@ -98,6 +98,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         operation: busy(evidence),
         paused: is_suspended(evidence.value()),
         replication: Replication {
+            is_switching: condition(evidence.value(), "PrimarySwitched") == Some("False"),
             sole_writer: (topology == Topology::Galera).then_some(SoleWriter::Routed),
             ..commit_wait(evidence, topology).into()
         },

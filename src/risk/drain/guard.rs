@@ -15,6 +15,8 @@ use crate::risk::scheduler::Moves;
 pub(super) struct Guard<'i> {
     /// The cluster after every primary has been switched over to a standby on another node.
     switched: Inventory,
+    /// The cluster as an eviction meets it once its node is cordoned.
+    draining: Inventory,
     policies: &'i PolicySet,
     now: Timestamp,
 }
@@ -32,7 +34,8 @@ impl<'i> Guard<'i> {
                     .then_some((primary, successor))
             })
             .collect();
-        Self { switched: inventory.after_switchovers(&pairs), policies, now }
+        let switched = inventory.after_switchovers(&pairs);
+        Self { switched, draining: inventory.assuming_drains(), policies, now }
     }
 
     /// Adds an obstacle if the eviction of one of these members would be denied, after a switchover if
@@ -50,7 +53,7 @@ impl<'i> Guard<'i> {
         let successor = database.and_then(|database| database.without(pods).successor());
         let switchover = primary.and(successor);
         let is_switched = switchover.is_some() && is_switched_first;
-        let inventory = if is_switched { &self.switched } else { subject.inventory };
+        let inventory = if is_switched { &self.switched } else { &self.draining };
         if let Some(denial) = pods.iter().find_map(|pod| self.denial(*pod, inventory)) {
             let message = match switchover.filter(|_| !is_switched) {
                 Some(standby) => advice![denial, ": ", subject.health.switchover(standby)],
@@ -58,6 +61,16 @@ impl<'i> Guard<'i> {
             };
             return check.block(message, true);
         }
+        if let Some(primary) = primary
+            && switchover.is_some()
+            && !is_switched
+        {
+            let name = &inventory.pod(*primary).name;
+            check
+                .notes
+                .push(format!("{} fails over when its primary {name} is evicted", subject.group));
+        }
+
         // The first eviction is admitted, and the others wait until that member is back.
         let pending = pods.iter().copied().find(|pod| moves.is_pending(*pod));
         let next = pods.iter().copied().find(|pod| Some(*pod) != pending);

@@ -5,11 +5,12 @@
 mod budgets;
 mod guard;
 mod outage;
+mod storage;
 mod switchover;
 mod waves;
 mod notes;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::Timestamp;
 
@@ -29,6 +30,7 @@ pub(crate) struct Drains<'i> {
     scheduler: Scheduler<'i>,
     budgets: Budgets<'i>,
     guard: Guard<'i>,
+    stored_on: BTreeMap<NodeId, BTreeSet<GroupId>>,
     now: Timestamp,
 }
 
@@ -107,6 +109,7 @@ impl<'i> Drains<'i> {
             scheduler: Scheduler::for_drains(inventory),
             budgets: Budgets::of(inventory),
             guard: Guard::new(inventory, policies, now),
+            stored_on: storage::databases_by_node(inventory),
             now,
         }
     }
@@ -149,6 +152,7 @@ impl<'i> Drains<'i> {
             }
         }
         self.budgets.check(&evicted, &moves, purpose, &mut check);
+        self.check_storage(nodes, &mut check);
         let mut by_group = BTreeMap::<GroupId, Vec<PodId>>::new();
         for pod in evicted.into_iter().filter(|pod| inventory.pod(*pod).healthy) {
             by_group.entry(inventory.pod(pod).group).or_default().push(pod);
@@ -176,8 +180,13 @@ impl<'i> Drains<'i> {
         }
         let engine = group.database.as_ref().map(|database| database.engine.as_str());
         let reason = Reason::DataNotPersistent;
-        let erased =
-            format!("the drain erases the data of {group}, which is on no PersistentVolumeClaim");
+        let erased = if volume_hazard(inventory, id) == Some(VolumeHazard::HostPath) {
+            format!(
+                "the drain starts {group} on another node, without its data, which is in a hostPath and on no PersistentVolumeClaim"
+            )
+        } else {
+            format!("the drain erases the data of {group}, which is on no PersistentVolumeClaim")
+        };
         if engine.or(inventory.engine_without_volume(id)).is_some_and(is_cache)
             || acceptance::is_accepted(inventory, id, reason, self.now)
         {

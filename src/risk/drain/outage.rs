@@ -2,6 +2,7 @@
 
 use super::{DrainCheck, Drains, Outage};
 use crate::base::advice::{advice, command};
+use crate::guard::members::with_live_chaos;
 use crate::model::assessment::{self, Assessment};
 use crate::model::inventory::{ACCEPT_RISK, PodId, Quorum};
 use crate::risk::loss::Harm;
@@ -17,12 +18,7 @@ struct Downtime {
 impl Drains<'_> {
     fn downtime(&self, subject: &Subject<'_>, evicted: &[PodId]) -> Option<Downtime> {
         let inventory = self.inventory;
-        // Live chaos can take further members at the same time, and its worst case says which.
-        let gone = if inventory.active().is_empty() {
-            evicted.to_vec()
-        } else {
-            subject.lose(evicted).impact.witness
-        };
+        let gone = with_live_chaos(subject.id, evicted, inventory);
         let outlook = Assessment::of(inventory, subject.group, self.now)?.without(&gone);
         let harm = match outlook.outage()? {
             assessment::Outage::NoMember => Harm::TakesAllMembers,

@@ -91,14 +91,21 @@ fn resync_interval(store: &dyn LedgerStore) -> Option<Duration> {
 }
 
 fn is_tentative_removal(reservation: &Reservation) -> bool {
-    reservation.state == State::Tentative && reservation.is_removal()
+    reservation.state == State::Tentative && reservation.removed_object().is_some()
 }
 
 /// Asks the API server whether a removal has happened, because the cache may be behind. Returns the state
 /// of its reservation, or `None` if it was refused.
-async fn verify_removal(client: &DynamicClient, reservation: &Reservation) -> Option<State> {
+async fn verify_removal(
+    client: &DynamicClient,
+    reservation: &Reservation,
+    is_overdue: bool,
+) -> Option<State> {
     match client.find(&reservation.removed_object()?).await {
-        Ok(Some(current)) if reservation.was_refused(&current) => None,
+        // Another webhook may still be holding the request.
+        Ok(Some(current)) if reservation.is_outstanding(&current) => {
+            (!is_overdue).then_some(State::Tentative)
+        }
         Ok(_) => Some(State::Confirmed),
         Err(_) => Some(State::Tentative),
     }
@@ -152,7 +159,8 @@ async fn reconcile(
                     if is_tentative_removal(&reservation)
                         && age(&reservation) >= REFUSAL_TIMEOUT =>
                 {
-                    verify_removal(client, &reservation).await
+                    let is_overdue = age(&reservation) >= reservation.refusal_timeout(&inventory);
+                    verify_removal(client, &reservation, is_overdue).await
                 }
                 (State::Tentative, _)
                     if observed.contains(&reservation_key(name, &reservation)) =>

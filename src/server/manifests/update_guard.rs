@@ -70,6 +70,12 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
             &[&is_by_user, &is_first],
         ),
         of_operator,
+        webhook(
+            "write.autoscaler",
+            rules(&["CREATE", "UPDATE"], &[&[("autoscaling", "horizontalpodautoscalers")]]),
+            &[&is_by_user, &condition(MatchCondition::Changed)],
+        ),
+        webhook("resize.pod", rules(&["UPDATE"], &[&[("", "pods/resize")]]), &[&is_by_user]),
         webhook("update.annotations", rules(&["UPDATE"], &[&operated]), &[&only_annotates]),
     ]
 }

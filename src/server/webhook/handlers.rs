@@ -16,6 +16,7 @@ use super::denials::Denials;
 use super::exemption_usage::ExemptionUsage;
 use super::lookups::{ClusterLookups, Lookups};
 use super::middleware::{Deadline, TRUNCATED_BODY_BYTES, TraceParent};
+use super::removals::count_held_eviction;
 use super::reservations::{JudgedRequest, Ledgers};
 use super::run::{Fence, access_denial};
 use super::stops::{self};
@@ -89,6 +90,12 @@ impl ValidatingWebhook {
         };
         if let Some(uses) = &self.uses {
             uses.count(request, &verdict, inputs.now);
+        }
+        if request.subresource == "eviction"
+            && verdict.decision == Decision::Deny
+            && !request.dry_run
+        {
+            count_held_eviction(request, &verdict, &self.outlook.view(inputs.now));
         }
         if let Some(denials) = &self.denials {
             denials.report(request, &verdict, inputs.now);
@@ -173,6 +180,7 @@ impl ValidatingWebhook {
         if let Some(verdict) = self.denial_if_not_cached(request, lookups, &mut view, now).await {
             return (verdict, VerdictInputs { now, judged: Err("the cache lacked the pod") });
         }
+        view.inventory = view.inventory.or_last_known();
         let mut verdict = first_verdict(request, lookups, &mut view, now).await;
         if verdict.is_by(Guard::Data) {
             let judged =
@@ -181,8 +189,9 @@ impl ValidatingWebhook {
             let judged = Err("the verdict depends on volumes, which are not recorded");
             return (verdict, VerdictInputs { now, judged });
         }
-        let takes_members = verdict.assessment.is_some();
-        if verdict.is_by(Guard::Updates) && !takes_members || verdict.is_by(Guard::Installation) {
+        let is_update = verdict.is_by(Guard::Updates) || !verdict.to_reserve.is_empty();
+        if is_update && verdict.assessment.is_none() || verdict.is_by(Guard::Installation) {
+            let (verdict, _) = self.reserve(&view, request, verdict, now, deadline).await;
             let judged =
                 Err("the verdict depends on nodes, volumes and backups, which are not recorded");
             return (verdict, VerdictInputs { now, judged });

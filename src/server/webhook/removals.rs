@@ -8,8 +8,11 @@ use tokio::time::Instant;
 use super::reservations::JudgedRequest;
 use crate::admit::view::View;
 use crate::base::advice::Advice;
+use crate::base::request::Request;
+use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
 use crate::guard::ledger::{Ledger, Reservation};
+use crate::guard::policy::Enforcement;
 use crate::guard::policy::{Reason, override_command};
 use crate::model::inventory::{CLAIM, Inventory, PodId};
 
@@ -20,28 +23,40 @@ pub(super) struct AdmittedRemovals(Mutex<Vec<Admitted>>);
 struct Admitted {
     ledger: String,
     reservation: Reservation,
-    until: Instant,
+    at: Instant,
+    /// For how long it counts while the cache is current.
+    period: Duration,
 }
 
+/// Time for which a removal is remembered, in case the cache turns out to have been stale since.
+const MEMORY: Duration = Duration::from_hours(1);
+
 impl AdmittedRemovals {
-    fn current(&self) -> MutexGuard<'_, Vec<Admitted>> {
-        let mut all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let now = Instant::now();
-        all.retain(|admitted| admitted.until > now);
-        all
+    fn lock(&self) -> MutexGuard<'_, Vec<Admitted>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     pub(super) fn add(&self, ledger: &str, reservation: &Reservation, period: Duration) {
+        let mut all = self.lock();
+        all.retain(|admitted| {
+            let is_retried =
+                admitted.ledger == ledger && admitted.reservation.holder() == reservation.holder();
+            !is_retried && admitted.at.elapsed() < MEMORY
+        });
+
         let (ledger, reservation) = (ledger.to_owned(), reservation.clone());
-        self.current().push(Admitted { ledger, reservation, until: Instant::now() + period });
+        all.push(Admitted { ledger, reservation, at: Instant::now(), period });
     }
 
-    /// Returns those that belong into a ledger.
-    pub(super) fn of(&self, ledger: &str) -> Ledger {
-        let all = self.current();
-        let own = all.iter().filter(|admitted| admitted.ledger == ledger);
+    /// Returns those that belong into a ledger. A stale cache shows none that was admitted since it fell silent.
+    pub(super) fn of(&self, ledger: &str, inventory: &Inventory) -> Ledger {
+        let stale_for = inventory.stale_for().unwrap_or_default();
+        let all = self.lock();
+        let current = all.iter().filter(|admitted| {
+            admitted.ledger == ledger && admitted.at.elapsed() < admitted.period + stale_for
+        });
         Ledger {
-            reservations: own.map(|admitted| admitted.reservation.clone()).collect(),
+            reservations: current.map(|admitted| admitted.reservation.clone()).collect(),
             ..Ledger::default()
         }
     }
@@ -84,4 +99,19 @@ pub(super) fn denial_without_reservation(
         );
     }
     Some(denial)
+}
+
+/// Counts a denied eviction by its node, so that an alert can name the drain that waits.
+pub(super) fn count_held_eviction(request: &Request, verdict: &Verdict, view: &View) {
+    let inventory = view.inventory.or_last_known();
+    let pod = inventory.find_pod(&request.target.namespace, &request.target.name);
+    let (Some(pod), Some(violation)) = (pod, verdict.enforced(Enforcement::Deny).next()) else {
+        return;
+    };
+
+    let pod = inventory.pod(pod);
+    let group = inventory.group(violation.group.unwrap_or(pod.group));
+    let database = format!("{} {}/{}", group.kind, group.namespace, group.name);
+    let labels = [pod.node_name.as_str(), &group.namespace, &database, violation.reason_name()];
+    metrics().count(Family::EvictionsDenied, &labels);
 }

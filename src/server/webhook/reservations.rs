@@ -24,6 +24,7 @@ use crate::chaos;
 use crate::cluster::k8s::ledger_store::{LedgerStore, StoreError, VersionedLedger};
 use crate::cluster::telemetry::metrics::{Family, metrics};
 use crate::guard::judge::{Decision, Verdict, deny_under_policies};
+use crate::guard::ledger::reserve_update;
 use crate::guard::ledger::{
     Ledger, REFUSAL_TIMEOUT, REMOVAL_TIMEOUT, Reservation, build_reservation, ledgers_for_groups,
     ledgers_for_verdict, pod_health, reserve_removal, with_reservations,
@@ -134,6 +135,14 @@ impl Ledgers {
         {
             verdict = denial;
         }
+
+        // No sync may depend on the ledger.
+        if verdict.decision != Decision::Deny && !verdict.to_reserve.departures.is_empty() {
+            let warning = format!(
+                "another request may be taking a member at the same time, because firebreak {message}"
+            );
+            verdict.warnings.push(warning.into());
+        }
         self.remember(judged, &pending, &verdict, REMOVAL_TIMEOUT);
         (verdict, others)
     }
@@ -145,7 +154,7 @@ impl Ledgers {
         let is_chaos = verdict.assessment.iter().any(|assessment| assessment.experiment.declared);
         let is_empty = |(name, _): &(String, String)| {
             self.store.read_cached(name).is_some_and(|cached| cached.ledger.reservations.is_empty())
-                && self.admitted.of(name).reservations.is_empty()
+                && self.admitted.of(name, &view.inventory).reservations.is_empty()
         };
         request.dry_run
             && is_chaos
@@ -176,12 +185,16 @@ impl Ledgers {
         pending: &PendingReservation,
         stored: &[VersionedLedger],
     ) -> Vec<Reservation> {
-        let own: Vec<Ledger> =
-            pending.ledgers.iter().map(|(name, _)| self.admitted.of(name)).collect();
-        let ledgers = stored.iter().map(|versioned| &versioned.ledger).chain(&own);
+        let inventory = &judged.view.inventory;
+        let admitted: Vec<Ledger> =
+            pending.ledgers.iter().map(|(name, _)| self.admitted.of(name, inventory)).collect();
+        let ledgers = stored.iter().map(|versioned| &versioned.ledger).chain(&admitted);
+
+        // A stale cache still shows the pods of removals that are long over.
+        let is_stale = inventory.stale_for().is_some();
         let others = ledgers
-            .flat_map(|ledger| ledger.others(&pending.new, &judged.view.inventory))
-            .filter(|other| !other.has_outlasted_removal(judged.now));
+            .flat_map(|ledger| ledger.others(&pending.new, inventory))
+            .filter(|other| is_stale || !other.has_outlasted_removal(judged.now));
         let mut distinct: Vec<&Reservation> = Vec::new();
         for other in others {
             if !distinct.iter().any(|it| it.is_same(other)) {
@@ -212,7 +225,7 @@ impl Ledgers {
             let others = self.other_reservations(judged, pending, &stored);
             let verdict = judged.verdict_with(&others);
             // A child of an object that was already judged needs no reservation of its own.
-            let needs_write = !judged.request.dry_run && verdict.passed.is_none();
+            let needs_write = !judged.request.dry_run && needs_reservation(&verdict);
             match (verdict.decision, needs_write) {
                 (_, false) => return Ok((verdict, others)),
                 (Decision::Deny, true) => {
@@ -247,7 +260,7 @@ impl Ledgers {
         };
         let others = self.other_reservations(judged, pending, &stored);
         let verdict = judged.verdict_with(&others);
-        if verdict.decision == Decision::Deny || verdict.passed.is_some() {
+        if verdict.decision == Decision::Deny || !needs_reservation(&verdict) {
             return Ok(None);
         }
         if judged.request.dry_run {
@@ -326,8 +339,11 @@ impl JudgedRequest<'_> {
         }
         let ledgers = ledgers_for_verdict(verdict, &view.inventory, &view.policies);
         if ledgers.is_empty() {
-            return None;
+            let (new, ledgers) =
+                reserve_update(request, &verdict.to_reserve, &view.inventory, &view.policies, now)?;
+            return Some(PendingReservation { new, ledgers, healthy: BTreeMap::new() });
         }
+
         let new = build_reservation(request, verdict, &view.inventory, now)?;
         let healthy = ledgers.iter().filter_map(|(_, subject)| {
             let (healthy, _) = pod_health(subject, &view.inventory)?;
@@ -381,6 +397,10 @@ impl JudgedRequest<'_> {
         let reason = Reason::ReservationFailed;
         deny_under_policies(&self.view.policies, self.request, reason, message)
     }
+}
+
+fn needs_reservation(verdict: &Verdict) -> bool {
+    verdict.passed.is_none() || !verdict.to_reserve.is_empty()
 }
 
 /// Returns the index of the lock for a ledger.

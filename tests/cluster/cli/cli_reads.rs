@@ -51,6 +51,16 @@ fn verdicts(cluster_args: &[&str]) -> Vec<Value> {
     results
 }
 
+/// Returns a result without its advice, whose commands name the cluster or the files that were read.
+fn without_commands(result: &Value) -> Value {
+    let mut result = result.clone();
+    for violation in result["violations"].as_array_mut().into_iter().flatten() {
+        violation["advice"].take();
+        violation["remedy"].take();
+    }
+    result
+}
+
 /// Writes a snapshot of the live cluster to `dir`, and asserts that both give the same verdicts.
 /// Returns the verdicts.
 fn compare_with_snapshot(live: &[&str], dir: &str) -> Vec<Value> {
@@ -61,7 +71,7 @@ fn compare_with_snapshot(live: &[&str], dir: &str) -> Vec<Value> {
     let snapshot_verdicts = verdicts(&["--world", dir]);
     assert_eq!(live_verdicts.len(), snapshot_verdicts.len());
     for (live_verdicts, snapshot_verdicts) in live_verdicts.iter().zip(&snapshot_verdicts) {
-        assert_eq!(live_verdicts, snapshot_verdicts);
+        assert_eq!(without_commands(live_verdicts), without_commands(snapshot_verdicts));
     }
     live_verdicts
 }

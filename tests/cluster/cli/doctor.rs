@@ -44,11 +44,12 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         ("Permissions", "Ok"),
         ("Stops", "Ok"),
         ("Confinement", "Ok"),
-        ("Deletions", "Note"),
+        ("Deletions", "Problem"),
     ];
-    let report = expect(&flags, 0, &healthy);
+    let report = expect(&flags, 1, &healthy);
     assert!(report.to_string().contains("StatefulSet guarded/ledger"), "{report}");
 
+    cluster.apply(include_str!("../../../manifests/volumes.yaml"));
     let deletions = deletion_configuration(cluster);
     let deletions = cluster.register(deletions, guarded.guards.balancer.port(), None);
     expect(&flags, 0, &[("Deletions", "Ok")]);
@@ -92,12 +93,16 @@ fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
     expect(flags, 0, &[("Confinement", "Warning")]);
 }
 
-/// Returns the configuration that guards deletions, with the address and CA of the registered one.
+/// Returns the configurations that guard pods and data, with the address and CA of the registered one.
 fn deletion_configuration(cluster: &TestCluster) -> Vec<Value> {
     let configuration =
         cluster.kubectl(&["get", "validatingwebhookconfiguration", "firebreak"]).json();
     let mut deletions = with_max_timeouts("guard-pods.yaml");
-    for webhook in deletions[0]["webhooks"].as_array_mut().unwrap() {
+    deletions.extend(with_max_timeouts("guard-data.yaml"));
+
+    let lists =
+        deletions.iter_mut().filter_map(|object| object.get_mut("webhooks")?.as_array_mut());
+    for webhook in lists.flatten() {
         webhook["clientConfig"] = configuration["webhooks"][0]["clientConfig"].clone();
     }
     deletions

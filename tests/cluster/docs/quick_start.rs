@@ -3,9 +3,8 @@
 
 use std::fs;
 
-use crate::harness::replicas::ReplicaSettings;
+use crate::guard::deletions::Fixture;
 use crate::harness::{TestCluster, retry_timeouts};
-use crate::support::guarded::GuardedCluster;
 use crate::support::installation::path;
 use crate::support::runbook::{commands, run_shell};
 
@@ -14,8 +13,9 @@ const SECTIONS: [(&str, &str); 2] =
     [("migration", "Chaos Mesh namespace filtering"), ("operations", "Health checks")];
 
 pub(crate) fn getting_started_commands_work_as_documented(cluster: &TestCluster) {
-    let guarded = GuardedCluster::start(cluster, 1, &ReplicaSettings::default());
-    guarded.wait_synced();
+    // `doctor` fails unless every guard is installed.
+    let _fixture = Fixture::start(cluster);
+    cluster.apply(include_str!("../../../manifests/volumes.yaml"));
     let run = |command: &str| {
         let result = retry_timeouts(|| run_shell(cluster, command));
         result.unwrap_or_else(|output| panic!("{output}"));

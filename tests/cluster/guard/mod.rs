@@ -11,6 +11,7 @@ pub(crate) mod kept_volumes;
 pub(crate) mod kill_loop;
 pub(crate) mod peers;
 pub(crate) mod maintenance;
+pub(crate) mod members;
 pub(crate) mod overrides;
 pub(crate) mod own_removal;
 pub(crate) mod secrets;

@@ -24,7 +24,16 @@ def namespace(with_storage: Cluster) -> Iterator[Namespace]:
     if CRUNCHY not in with_storage.versions():
         pytest.skip(f"not installed: {CRUNCHY}")
 
-    namespace = Namespace(with_storage, "PostgresCluster", "postgresclusters")
+    with with_storage.fully_guarded():
+        namespace = Namespace(with_storage, "PostgresCluster", "postgresclusters")
+        create_database(namespace)
+        yield namespace
+
+    with_storage.kubectl("annotate", "namespace", namespace.name, "firebreak.dev/confirm-deletion=source")
+    with_storage.kubectl("delete", "namespace", namespace.name, "--wait=false")
+
+
+def create_database(namespace: Namespace) -> None:
     namespace.apply("credentials")
     key = "--from-literal=key.conf=[global]\nrepo1-cipher-pass=passphrase"
     namespace.kubectl("create", "secret", "generic", "key", key)
@@ -37,10 +46,6 @@ def namespace(with_storage: Cluster) -> Iterator[Namespace]:
 
     has_backup = "--for=condition=PGBackRestReplicaCreate"
     namespace.kubectl("wait", has_backup, "postgrescluster/source", "--timeout=5m")
-    yield namespace
-
-    with_storage.kubectl("annotate", "namespace", namespace.name, "firebreak.dev/confirm-deletion=source")
-    with_storage.kubectl("delete", "namespace", namespace.name, "--wait=false")
 
 
 @pytest.fixture

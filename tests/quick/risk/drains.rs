@@ -283,7 +283,8 @@ fn gate_waits_for_members_budgets_and_switchovers() {
     for (pod, role) in [("pg-0", "primary"), ("pg-1", "replica"), ("pg-2", "replica")] {
         plain.patch(pod, &json!({"metadata": {"labels": {"role": role}}}));
     }
-    plain.assert_answer("n0", 1, "promote pg-1 with the database's own tools");
+    // Nothing would switch over, so the drain does not wait for that.
+    plain.assert_answer("n0", 0, "fails over when its primary pg-0 is evicted");
 }
 
 #[test]

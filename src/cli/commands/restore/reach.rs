@@ -16,7 +16,7 @@ use crate::cli::inputs::session::Stop;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::model::assessment::Reach;
 use crate::recover::Scratch;
-use crate::recover::base::Refusal;
+use crate::recover::base::{self, Refusal};
 use crate::recover::copy::RESTORED_FROM;
 use crate::recover::plan::Plan;
 use crate::recover::target::{Target, first_second_after as first_second};
@@ -80,14 +80,22 @@ impl Restorer<'_, '_> {
             .text(&self.session.destination);
         }
         let mut lines = Vec::new();
+        let refusal = base::choose(original.database, &Target::Latest, self.now).err();
         let example = match reach_of(original) {
+            Ok(_) if let Some(Refusal { ending, nearest: Some(nearest) }) = refusal => {
+                lines.push(format!(
+                    "{group} cannot be restored to its latest write: {}.",
+                    ending.message
+                ));
+                nearest.options()
+            }
             Ok(Reach { from, earlier, until, gap, .. }) => {
-                let is_short =
-                    from.is_some_and(|from| self.now.duration_since(from).as_mins() <= 20);
-                let example = match until.or(from.filter(|_| is_short).map(first_second)) {
+                // PostgreSQL reaches a time only if it has archived a later commit, and a new database may have none.
+                let is_old = from.is_some_and(|from| self.now.duration_since(from).as_mins() > 20);
+                let example = match until {
                     Some(time) => Target::Time(time).options(),
-                    None if from.is_none() => Target::Latest.options(),
-                    None => command!("--to {}", "20m ago"),
+                    None if is_old => command!("--to {}", "20m ago"),
+                    None => Target::Latest.options(),
                 };
                 let from = from
                     .map_or("its first backup, whose time is unknown".to_owned(), |from| {

@@ -61,15 +61,16 @@ pub(super) fn names_by_reason<'r>(rows: impl Iterator<Item = &'r Row<'r>>) -> Ve
 }
 
 impl Cause<'_> {
-    /// Names first the databases that the most common fix covers.
+    /// Names first the databases that are broken now, or else those that the most common fix covers.
     fn lines(&self) -> Vec<String> {
         let mut by_fix = BTreeMap::<&Advice, Vec<&Row<'_>>>::new();
         for row in &self.rows {
             by_fix.entry(&row.finding.fix).or_default().push(row);
         }
-        let Some((fix, covered)) =
-            by_fix.iter().min_by_key(|(fix, rows)| (Reverse(rows.len()), fix.plain().len()))
-        else {
+        let Some((fix, covered)) = by_fix.iter().min_by_key(|(fix, rows)| {
+            let is_broken = rows.iter().any(|row| row.finding.is_present);
+            (!is_broken, Reverse(rows.len()), fix.plain().len())
+        }) else {
             return Vec::new();
         };
         let others: Vec<&Row<'_>> =

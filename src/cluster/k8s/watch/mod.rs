@@ -243,7 +243,9 @@ impl ViewSource for Watch {
             return View::clone(&view);
         };
         let trimmed = view.inventory.trimmed_objects().cloned();
-        let unavailable = Inventory::new_unavailable(reason).with_trimmed_objects(trimmed);
+        let unavailable = Inventory::new_unavailable(reason)
+            .with_trimmed_objects(trimmed)
+            .with_last_known(Arc::clone(&view.inventory), self.staleness().unwrap_or(limit));
         View {
             inventory: Arc::new(unavailable.with_stops(view.inventory.stops().to_vec())),
             policies: if self.registry.policies_may_be_stale(limit) {

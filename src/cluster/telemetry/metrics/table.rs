@@ -303,6 +303,8 @@ families! {
         "1 for each webhook configuration, with its state: Present, Lifted, Unknown, or else Missing if firebreak or a policy needs it, and Off if it is optional.";
     MissedTargets => "firebreak_missed_targets_total", MetricKind::Counter, ["namespace", "target", "fault"],
         "Number of runs that chose this pod, and whose fault was not injected or not confirmed.";
+    EvictionsDenied => "firebreak_evictions_denied_total", MetricKind::Counter, ["node", "namespace", "database", "reason"],
+        "Number of evictions from a node that were denied for the sake of a database. A drain retries them.";
     ReservationFailures => "firebreak_reservation_failures_total", MetricKind::Counter, [],
         "Number of admission requests whose ledger could not be read or written in time.";
 }

@@ -8,6 +8,7 @@ use crate::api::policy::limits::Primary;
 use crate::base::advice::{Advice, advice, command};
 use crate::guard::policy::context::LimitContext;
 use crate::guard::policy::{Policy, PolicyCase, PolicySet, Reason, Violation};
+use crate::model::assessment::Health;
 use crate::model::inventory::{Group, PodId, SoleWriter, Writer};
 
 pub(super) fn stalls(context: &LimitContext<'_>) -> Vec<Violation> {
@@ -123,6 +124,8 @@ pub(crate) fn caveats(
     for id in case.blast.impacts.iter().map(|impact| impact.group) {
         let group = case.inventory.group(id);
         if let Some(database) = &group.database {
+            let former = Health::of(case.inventory, group).and_then(Health::former_members);
+            warnings.extend(former.map(|clause| Advice::from(format!("{group}: {clause}"))));
             warnings.extend(sole_writer_warning(case, policies, group).map(Advice::from));
             warnings.extend(
                 database.assumptions().iter().map(|clause| {

@@ -232,7 +232,10 @@ fn groups(world: &World<'_>, pods: &mut [Pod]) -> Vec<Group> {
     groups.extend(workload::groups(world, pods, &claimed));
     groups.sort_by(|(a, _), (b, _)| sort_key(a).cmp(&sort_key(b)));
     for (id, (group, all)) in world.ids().zip(&groups) {
-        let stuck = group.database.iter().flat_map(|database| &database.replication.stuck);
+        let stuck = group.database.iter().flat_map(|database| {
+            let replication = &database.replication;
+            replication.stuck.iter().chain(replication.reported_faults.iter().map(|(id, _)| id))
+        });
         for pod in group.profile().into_iter().flat_map(|facts| &facts.down).chain(stuck) {
             pods[pod.position()].mark_down();
         }

@@ -4,10 +4,12 @@
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::Duration;
 
 use super::section::section_number;
 use crate::base::object::{Object, namespace_or_default};
 use crate::chaos::NetworkPolicy;
+use crate::model::inventory::ArchiveClaim;
 use crate::model::inventory::chaos::active::{ActiveIndex, History};
 use crate::model::inventory::chaos::traffic;
 use crate::model::inventory::{ActiveExperiment, Inventory, LiveChaos, Pod, PodId, TrimmedObjects};
@@ -186,9 +188,40 @@ impl Inventory {
             if database.operation.take().is_some() {
                 database.unhealthy = None;
             }
-            database.lag = database.lag.map(|_| std::time::Duration::ZERO);
+            database.lag = database.lag.map(|_| Duration::ZERO);
         }
         inventory
+    }
+
+    /// Attaches to an unavailable inventory what the watches had reported when they fell silent, `age` ago.
+    #[must_use]
+    pub fn with_last_known(self, known: Arc<Self>, age: Duration) -> Self {
+        Self { last_known: Some(known), stale_for: Some(age), ..self }
+    }
+
+    /// Returns the last known state, if this inventory is stale. That is still unavailable, so no fault is admitted
+    /// by it, but the guards that fail open have something to decide from.
+    pub(crate) fn or_last_known(self: &Arc<Self>) -> Arc<Self> {
+        let Some(known) = &self.last_known else { return Arc::clone(self) };
+        let Self { unavailable, stale_for, .. } = &**self;
+        Arc::new(Self {
+            unavailable: unavailable.clone(),
+            stale_for: *stale_for,
+            ..Self::clone(known)
+        })
+    }
+
+    pub(crate) fn stale_for(&self) -> Option<Duration> {
+        self.stale_for
+    }
+
+    pub(crate) fn claim_archives(&mut self, claims: Vec<ArchiveClaim>) {
+        self.claimed_archives.extend(claims);
+    }
+
+    /// Returns the archives that admitted requests are about to give to databases.
+    pub(crate) fn claimed_archives(&self) -> &[ArchiveClaim] {
+        &self.claimed_archives
     }
 
     /// Returns the inventory as far as it could be read, even if no fault can be bounded in it.

@@ -15,7 +15,7 @@ use crate::model::inventory::objects::namespace;
 use crate::model::inventory::objects::pod::is_dropped_annotation;
 use crate::model::inventory::objects::references;
 use crate::model::inventory::objects::template;
-use crate::model::inventory::objects::template::has_data_in_empty_dir;
+use crate::model::inventory::objects::template::UnclaimedData;
 use crate::model::inventory::objects::workload::ANNOTATION_PREFIX;
 
 /// Field paths; `*` matches every entry of a list.
@@ -216,9 +216,9 @@ fn trim_template(pod: &Value) -> Value {
         *container = ContainerSummary::trim(container);
     }
     if let Some(Value::Array(volumes)) = retained.pointer_mut("/spec/volumes")
-        && has_data_in_empty_dir(pod)
+        && let Some(data) = UnclaimedData::of(pod)
     {
-        volumes.push(serde_json::json!({"name": "data", "emptyDir": {}}));
+        volumes.push(serde_json::json!({"name": "data", data.field(): {}}));
     }
     if let Some(first) =
         retained.pointer_mut("/spec/initContainers/0").filter(|first| first.is_object())

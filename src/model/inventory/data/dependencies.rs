@@ -101,6 +101,19 @@ impl Dependency {
         })
     }
 
+    /// Returns how many parts are left if the loss of some takes it down.
+    pub(crate) fn left_without(
+        &self,
+        inventory: &Inventory,
+        is_lost: impl Fn(&Part) -> bool,
+    ) -> Option<usize> {
+        let (lost, left): (Vec<_>, Vec<_>) = self.intact(inventory).partition(|part| is_lost(part));
+
+        // One that is down already fails a failover just the same.
+        let matters = !lost.is_empty() || self.role.enables_failover();
+        (matters && left.len() < self.needs).then_some(left.len())
+    }
+
     /// Returns how many of its parts are left and needed, for the end of a sentence.
     pub(crate) fn tally(&self, left: usize) -> String {
         format!("({} left: {left}, needed: {})", self.noun, self.needs)

@@ -8,7 +8,7 @@ use crate::model::inventory::basename;
 use crate::model::inventory::objects::lenient::{is_set, list, text};
 
 /// Name of the volume by which a trimmed pod, which has no mounts, remembers such a directory.
-const RECORDED: &str = "firebreak-unmounted-data";
+pub(in crate::model::inventory) const RECORDED: &str = "firebreak-unmounted-data";
 
 /// Parts of arguments that can move the data directory.
 const RELOCATIONS: [&str; 7] =
@@ -44,6 +44,16 @@ pub(in crate::model::inventory) fn unmounted(pod: &Value) -> Option<&str> {
         Path::new(directory).starts_with(mount) && !is_hidden
     });
     (!mounts.is_empty() && !is_mounted).then_some(directory)
+}
+
+/// Whether the server of a pod is known to write its data to this volume.
+pub(in crate::model::inventory) fn is_on(pod: &Value, volume: &str) -> bool {
+    let Some(server) = list(pod, "/spec/containers").first() else { return false };
+    let Some((directory, _)) = data_directory(server) else { return false };
+
+    list(server, "/volumeMounts").iter().any(|mount| {
+        mount["name"] == volume && Path::new(directory).starts_with(text(mount, "/mountPath"))
+    })
 }
 
 /// Makes a trimmed pod give the same result as the complete one.

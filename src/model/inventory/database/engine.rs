@@ -219,6 +219,11 @@ impl EngineFacts<'_> {
         self.has("leavesQuorum")
     }
 
+    /// Whether a leader that is told to stop first hands over to another member.
+    pub(crate) fn hands_over(self) -> bool {
+        self.has("handsOver")
+    }
+
     pub(crate) fn has_major_versions(self) -> bool {
         self.has("majorVersions")
     }

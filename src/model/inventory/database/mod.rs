@@ -9,6 +9,7 @@ pub(crate) mod supported;
 pub(crate) mod evidence;
 pub(crate) mod assumed;
 pub(crate) mod replication;
+mod membership;
 pub(crate) mod topology;
 pub(crate) mod patroni;
 

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::evidence::Evidence;
 use super::replication::{CommitWait, exclude_old_timelines};
+use super::supported::parse_major_minor;
 use crate::model::inventory::objects::lenient::{count, is_true, text};
 use crate::model::inventory::{Database, Pod, PodId, Quorum, Writer};
 
@@ -63,12 +64,72 @@ fn member_status(pod: &Pod) -> Value {
     serde_json::from_str(pod.annotation(STATUS)).unwrap_or_default()
 }
 
-/// Applies what the members report: their timelines, and the tag `nosync`.
+/// The first release in which every member says whether it streams.
+const REPORTS_STREAMING_SINCE: (u32, u32) = (3, 1);
+
+/// Says why a member does not work by its own report, although its pod may be Ready. Spilo has no
+/// readiness probe by default, and no probe shows that a standby has lost its primary.
+fn reported_fault(status: &Value, is_leader: bool, has_working_leader: bool) -> Option<String> {
+    let state = text(status, "/state");
+    if !["", "running", "streaming"].contains(&state) {
+        return Some(format!("Patroni reports \"{state}\""));
+    }
+
+    // Without a leader nothing streams, and the standbys are all that is left of the database.
+    if is_leader || !has_working_leader {
+        return None;
+    }
+    if status.is_null() {
+        return Some("Patroni has not reported on it yet".to_owned());
+    }
+
+    let version = parse_major_minor(text(status, "/version"));
+    let must_stream =
+        version >= Some(REPORTS_STREAMING_SINCE) && !is_true(status, "/tags/nostream");
+    (must_stream && text(status, "/replication_state") != "streaming")
+        .then(|| "Patroni reports that it does not stream".to_owned())
+}
+
+fn apply_reported_faults(database: &mut Database, members: &[(PodId, &Pod, Value)]) {
+    let is_leader =
+        |id: &PodId| matches!(&database.writer, Writer::Known(leaders) if leaders.contains(id));
+    let has_working_leader = members.iter().any(|(id, pod, status)| {
+        is_leader(id)
+            && pod.healthy
+            && status["state"] == "running"
+            && status["version"].is_string()
+    });
+
+    let mut faults = Vec::new();
+    for (id, pod, status) in members {
+        if pod.healthy
+            && let Some(fault) = reported_fault(status, is_leader(id), has_working_leader)
+        {
+            faults.push((*id, fault));
+        }
+    }
+
+    let can_take_over = |standby: &PodId| {
+        let reads_archive = members
+            .iter()
+            .any(|(id, _, status)| id == standby && is_true(status, "/tags/nostream"));
+        !reads_archive && faults.iter().all(|(id, _)| id != standby)
+    };
+    database.standbys.retain(can_take_over);
+    database.replication.reported_faults = faults;
+}
+
+/// Applies what the members report: their state, their timelines, and the tag `nosync`.
 pub(crate) fn apply_member_status<'p>(
     database: &mut Database,
     members: impl Iterator<Item = (PodId, &'p Pod)>,
 ) {
-    let statuses: Vec<(PodId, Value)> = members.map(|(id, pod)| (id, member_status(pod))).collect();
+    let members: Vec<(PodId, &Pod, Value)> =
+        members.map(|(id, pod)| (id, pod, member_status(pod))).collect();
+    apply_reported_faults(database, &members);
+
+    let statuses: Vec<(PodId, Value)> =
+        members.into_iter().map(|(id, _, status)| (id, status)).collect();
     let select = |predicate: &dyn Fn(&Value) -> bool| -> Vec<PodId> {
         let matching = statuses.iter().filter(|(_, status)| predicate(status));
         matching.map(|(id, _)| *id).collect()

@@ -133,6 +133,7 @@ impl<'s> DatabaseRelease<'s> {
             None => ((self.database(world, all), self.size), None),
         };
         super::replication::add_to_release(&mut database, self);
+        super::membership::apply(&mut database, self, world);
         if let Some(reason) = world.unlistable_lookups.take() {
             assume_worst_case(&mut database, &reason);
         }

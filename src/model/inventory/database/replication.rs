@@ -56,6 +56,16 @@ pub(crate) struct Replication {
     pub(crate) unverified: Vec<PodId>,
     /// Replicas that were still on an old timeline long after it. They count as down.
     pub(crate) stuck: Vec<PodId>,
+    /// Members that are Ready, and say themselves that they do not work, each with a clause on why. They count as down.
+    pub(crate) reported_faults: Vec<(PodId, String)>,
+    /// Names of the members of earlier scale-downs that count for the quorum, because their claims are left.
+    pub(crate) former_members: Vec<String>,
+    /// Members beyond the size of their StatefulSet, which stops them one after another.
+    pub(crate) leaving: Vec<PodId>,
+    /// Whether its operator says that it is changing the primary, while only the old one has the role.
+    pub(crate) is_switching: bool,
+    /// Whether Kubernetes is replacing the members one by one.
+    pub(crate) is_rolling_out: bool,
     /// Whether its operator finds no member with a server, although their pods may be Ready.
     pub(crate) has_no_server: bool,
     /// The facts that link a database to its replica clusters and its source.

@@ -150,6 +150,10 @@ fn read_toleration(toleration: &Value) -> TaintFields {
     [unless_empty("/key"), value, unless_empty("/effect")]
 }
 
+/// The taints with which Karpenter and cluster-autoscaler close a node that they are about to drain.
+const DRAIN_TAINTS: [&str; 3] =
+    ["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "karpenter.sh/disruption"];
+
 /// What a node offers to pods.
 #[derive(Debug, Clone, PartialEq)]
 pub(in crate::model::inventory) struct NodeOffer {
@@ -210,6 +214,30 @@ impl Inventory {
 
     pub(crate) fn is_cordoned(&self, node: NodeId) -> bool {
         self.offer(node).is_some_and(|offer| offer.is_cordoned)
+    }
+
+    /// Whether a node is cordoned, or has the taint that an autoscaler sets in place of a cordon.
+    pub(crate) fn is_being_drained(&self, node: NodeId) -> bool {
+        let is_of_drain =
+            |[key, ..]: &TaintFields| key.as_deref().is_some_and(|key| DRAIN_TAINTS.contains(&key));
+        self.assumes_drains
+            || self
+                .offer(node)
+                .is_some_and(|offer| offer.is_cordoned || offer.taints.iter().any(is_of_drain))
+    }
+
+    /// Returns the inventory for the question what an eviction would meet if its node were being drained.
+    pub(crate) fn assuming_drains(&self) -> Self {
+        Self { assumes_drains: true, ..self.clone() }
+    }
+
+    /// Whether the volume of a claim is on the disks of this node.
+    pub(crate) fn is_local_to(&self, node: NodeId, namespace: &str, claim: &str) -> bool {
+        let [present, new] =
+            [false, true].map(|is_new| NodeLabels { node: self.node(node), is_new });
+        self.bound_volume(namespace, claim).is_some_and(|volume| {
+            volume.affinity.matches(&present) && !volume.affinity.matches(&new)
+        })
     }
 
     /// Returns what the pods on a node have not requested.

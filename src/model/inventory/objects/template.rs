@@ -27,8 +27,8 @@ pub struct SharedPodSpec {
     pub(crate) ports: Vec<ContainerPort>,
     /// Name of the first container whose memory neither its own limit nor the pod's bounds.
     pub(crate) unlimited_memory: Option<SharedStr>,
-    /// Whether an `emptyDir` is named as a volume with data is.
-    pub(crate) has_data_in_empty_dir: bool,
+    /// Where it keeps its data, if it has no claim.
+    pub(crate) unclaimed_data: Option<UnclaimedData>,
     /// The data directory of its server, if that is on none of its lasting volumes.
     pub(crate) unmounted_data: Option<SharedStr>,
     /// Whether the startup probe of a native sidecar runs a command.
@@ -108,7 +108,7 @@ impl SharedPodSpec {
             restart_policy: or("/spec/restartPolicy", "Always"),
             host_network: is_true(value, "/spec/hostNetwork"),
             tolerations: Toleration::from_pod(value),
-            has_data_in_empty_dir: has_data_in_empty_dir(value),
+            unclaimed_data: UnclaimedData::of(value),
             unmounted_data: directory::unmounted(value).map(SharedStr::from),
             has_sidecar_with_startup_command: has_sidecar_with_startup_command(value),
             network_liveness: containers.iter().filter_map(network_liveness).min(),
@@ -123,18 +123,45 @@ impl SharedPodSpec {
     }
 }
 
-/// Whether a pod without a PVC has an `emptyDir` that is named as a volume with data is.
-pub(in crate::model::inventory) fn has_data_in_empty_dir(pod: &Value) -> bool {
-    const ENDINGS: [&str; 4] = ["data", "datadir", "persistence", "storage"];
-    const MINIO_VOLUME: &str = "export";
-    let volumes = list(pod, "/spec/volumes");
-    let is_data = |volume: &Value| {
-        let name = text(volume, "/name");
-        volume["emptyDir"].is_object()
-            && (name == MINIO_VOLUME || ENDINGS.iter().any(|ending| name.ends_with(ending)))
-    };
-    volumes.iter().any(is_data)
-        && volumes.iter().all(|volume| volume["persistentVolumeClaim"].is_null())
+/// The volume with the data of a pod that has no claim.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub(crate) enum UnclaimedData {
+    EmptyDir,
+    HostPath,
+}
+
+impl UnclaimedData {
+    /// Such a volume is named as one with data is, or is mounted where a known server writes.
+    pub(in crate::model::inventory) fn of(pod: &Value) -> Option<Self> {
+        const ENDINGS: [&str; 4] = ["data", "datadir", "persistence", "storage"];
+        const MINIO_VOLUME: &str = "export";
+
+        let volumes = list(pod, "/spec/volumes");
+        if volumes.iter().any(|volume| !volume["persistentVolumeClaim"].is_null()) {
+            return None;
+        }
+
+        let is_data = |volume: &&Value| {
+            let name = text(volume, "/name");
+            let has_usual_name =
+                name == MINIO_VOLUME || ENDINGS.iter().any(|ending| name.ends_with(ending));
+            name != directory::RECORDED
+                && (has_usual_name || volume["hostPath"].is_object() && directory::is_on(pod, name))
+        };
+        volumes.iter().filter(is_data).find_map(|volume| {
+            [Self::EmptyDir, Self::HostPath]
+                .into_iter()
+                .find(|kind| volume[kind.field()].is_object())
+        })
+    }
+
+    /// Returns the field that a volume of this kind has.
+    pub(in crate::model::inventory) fn field(self) -> &'static str {
+        match self {
+            Self::EmptyDir => "emptyDir",
+            Self::HostPath => "hostPath",
+        }
+    }
 }
 
 /// Returns the seconds after which a container is restarted, if its liveness probe cannot reach it.

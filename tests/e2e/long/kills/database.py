@@ -89,6 +89,10 @@ class Database:
     def acknowledged_rows(self) -> set[int]:
         return {write.row for write in client.parse(self._kubectl("logs", "client")) if write.acknowledged}
 
+    def stored_rows(self) -> set[int]:
+        command = ["exec", "client", "--", "python3", "/pods/clients.py", "rows"]
+        return set(json.loads(until("the database to list its rows", lambda: self._kubectl(*command), interval=2)))
+
     def _acknowledged(self) -> list[float]:
         return [write.time for write in client.parse(self._kubectl("logs", "client")) if write.acknowledged]
 

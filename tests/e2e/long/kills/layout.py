@@ -6,6 +6,7 @@ from pathlib import Path
 import yaml
 
 from harness.node import Object
+from harness.workers import WORKER
 
 HERE = Path(__file__).parent
 USER = 65534
@@ -13,6 +14,12 @@ USER = 65534
 
 def manifest(api_version: str, kind: str, name: str, spec: Object, **metadata: object) -> Object:
     return {"apiVersion": api_version, "kind": kind, "metadata": {"name": name, **metadata}, "spec": spec}
+
+
+def on_worker(name: str) -> Object:
+    """Returns the node affinity of a local volume."""
+    term = {"key": "kubernetes.io/hostname", "operator": "In", "values": [name]}
+    return {"required": {"nodeSelectorTerms": [{"matchExpressions": [term]}]}}
 
 
 def crd(resource: Object) -> Object:
@@ -46,6 +53,10 @@ class Layout:
     sealed: str | None = None
     # Whether writes may resume by themselves after one loss too many has stalled them.
     resumes: bool = False
+    # The image of the members.
+    image: str = "kills:e2e"
+    # The workers that have its volumes, one member on each. Without any, all members run on the first node.
+    workers: list[str] = field(default_factory=list)
 
     def members(self) -> list[str]:
         return [f"{name}-{index}" for name, workload in self.workloads.items() for index in range(workload["replicas"])]
@@ -59,6 +70,8 @@ class Layout:
         objects = []
         for index, path in enumerate(self.volume_paths()):
             volume = storage | {"capacity": {"storage": "1Gi"}, "hostPath": {"path": path}}
+            if self.workers:
+                volume["nodeAffinity"] = on_worker(self.workers[index])
             objects.append(
                 manifest("v1", "PersistentVolume", f"{self.name}-{index}", volume, labels={"e2e": self.name})
             )
@@ -83,6 +96,9 @@ class Layout:
     def _member(self) -> Object:
         pod = self._pod(self.system, "bash", "/pods/member")
         [container] = pod["containers"]
+        container["image"] = self.image
+        if self.workers:
+            pod |= {"tolerations": [{"key": WORKER, "operator": "Exists"}], "terminationGracePeriodSeconds": 30}
         container["ports"] = [{"containerPort": port} for port in self.ports]
         container["readinessProbe"] = {"tcpSocket": {"port": self.ports[0]}, "periodSeconds": 2}
         for index, claim in enumerate(self.claims):

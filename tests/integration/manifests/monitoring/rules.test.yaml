@@ -825,6 +825,30 @@ tests:
               summary: 'firebreak cannot write its ledgers'
               description: 'Chaos is denied, and so is the removal of a healthy member of a replicated database. Drains wait.'
               runbook_url: 'docs/runbook/FirebreakReservationsFailing.md'
+  - name: DrainHeld fires for a drain that keeps being denied, and not for one that waits three minutes
+    interval: 1m
+    input_series:
+      - series: 'firebreak_evictions_denied_total{node="n1", namespace="kv", database="StatefulSet kv/etcd", reason="DatabaseUnhealthy"}'
+        values: '1+12x30'
+      - series: 'firebreak_evictions_denied_total{node="n2", namespace="kv", database="StatefulSet kv/etcd", reason="DatabaseUnhealthy"}'
+        values: '1+12x3 37x27'
+    alert_rule_test:
+      - eval_time: 8m
+        alertname: FirebreakDrainHeld
+        exp_alerts: []
+      - eval_time: 12m
+        alertname: FirebreakDrainHeld
+        exp_alerts:
+          - exp_labels:
+              severity: 'warning'
+              node: 'n1'
+              namespace: 'kv'
+              database: 'StatefulSet kv/etcd'
+              reason: 'DatabaseUnhealthy'
+            exp_annotations:
+              summary: 'firebreak has held up the drain of n1 for ten minutes'
+              description: 'It denies an eviction as DatabaseUnhealthy, for the sake of StatefulSet kv/etcd.'
+              runbook_url: 'docs/runbook/FirebreakDrainHeld.md'
   - name: CertificateExpiring fires six days before expiry
     interval: 1m
     input_series:

@@ -36,6 +36,11 @@ fn each_case_of_a_way_back_holds() {
     run_table("recovery");
 }
 
+#[test]
+fn each_case_of_members_that_go_holds() {
+    run_table("members");
+}
+
 fn run_table(group: &str) {
     let table = source(&format!("tests/data/{group}/cases.tsv")).text;
     for row in table.lines().skip(1) {

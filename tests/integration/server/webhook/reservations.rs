@@ -77,7 +77,7 @@ fn create(name: &str, uid: &str) -> Request {
 
 /// In-memory ledger store that simulates races and outages.
 #[derive(Default)]
-struct MemoryStore {
+pub(super) struct MemoryStore {
     ledgers: Mutex<BTreeMap<String, (u64, Ledger)>>,
     writes: Mutex<u64>,
     unavailable: Mutex<bool>,

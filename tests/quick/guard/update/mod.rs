@@ -2,6 +2,7 @@
 
 mod confirmations;
 mod creation;
+mod members;
 mod operators;
 mod same_world;
 mod support;

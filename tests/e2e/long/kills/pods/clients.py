@@ -2,6 +2,7 @@
 
 clients.py write     sets the database up, then writes forever, and logs as pods/writer.py does
 clients.py describe  prints as JSON the members whose loss hurts most, and the status that an operator would record
+clients.py rows      prints as JSON the rows that the database has
 """
 
 import base64
@@ -64,6 +65,9 @@ class System(ABC):
     def status(self) -> dict[str, int]:
         return {}
 
+    def rows(self) -> list[int]:
+        raise NotImplementedError
+
 
 class Etcd(System):
     def set_up(self) -> None:
@@ -71,6 +75,11 @@ class Etcd(System):
 
     def write(self, host: str, row: int) -> None:
         http(f"{host}:2379/v3/kv/put", {"key": base64.b64encode(b"%d" % row).decode()})
+
+    def rows(self) -> list[int]:
+        everything = base64.b64encode(b"\0").decode()
+        found = http(f"{HOSTS[0]}:2379/v3/kv/range", {"key": everything, "range_end": everything, "keys_only": True})
+        return [int(base64.b64decode(entry["key"])) for entry in found["kvs"]]
 
     def critical(self) -> list[str]:
         statuses = {host: http(f"{host}:2379/v3/maintenance/status", {}) for host in HOSTS}
@@ -167,6 +176,9 @@ class Mongodb(System):
     def write(self, host: str, row: int) -> None:
         self.clients[host].app.rows.insert_one({"_id": row})
 
+    def rows(self) -> list[int]:
+        return [row["_id"] for row in pymongo.MongoClient(HOSTS, replicaSet="db").app.rows.find()]
+
     def critical(self) -> list[str]:
         # Without the arbiter, the new primary has to step down although it runs.
         return [self.clients[HOSTS[0]].admin.command("hello")["primary"], *(host for host in HOSTS if "-arb-" in host)]
@@ -193,6 +205,15 @@ class Mysql(System):
             return cursor.fetchall()
 
 
+class Galera(Mysql):
+    def set_up(self) -> None:
+        until(lambda: all(self.query(host, "SELECT 1") for host in HOSTS))
+        self.query(HOSTS[0], "CREATE DATABASE app", "CREATE TABLE app.writes (id bigint PRIMARY KEY)")
+
+    def rows(self) -> list[int]:
+        return [row for (row,) in self.query(HOSTS[0], "SET wsrep_sync_wait = 1", "SELECT id FROM app.writes")]
+
+
 class Patroni(System):
     def set_up(self) -> None:
         until(lambda: len(self.standbys("state = 'streaming'")) == len(HOSTS) - 1 and self.critical())
@@ -203,6 +224,9 @@ class Patroni(System):
 
     def critical(self) -> list[str]:
         return self.standbys("sync_state = 'sync'")
+
+    def rows(self) -> list[int]:
+        return [int(row) for row in self.query(",".join(HOSTS), "SELECT id FROM writes")]
 
     def standbys(self, condition: str) -> list[str]:
         return self.query(",".join(HOSTS), f"SELECT application_name FROM pg_stat_replication WHERE {condition}")
@@ -240,6 +264,8 @@ def main(command: str) -> None:
     system: System = globals()[os.environ["SYSTEM"].capitalize()]()
     if command == "describe":
         print(json.dumps({"critical": [host.split(".")[0] for host in system.critical()], "status": system.status()}))
+    elif command == "rows":
+        print(json.dumps(system.rows()))
     else:
         system.set_up()
         write_forever(system)

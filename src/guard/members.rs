@@ -1,0 +1,98 @@
+//! The members that a request takes away, and the one question about them: does the database still
+//! serve, together with whatever else is going?
+
+use crate::chaos::Mode;
+use crate::guard::blast::measure_outage;
+use crate::model::assessment::{Assessment, Outlook};
+use crate::model::inventory::{ArchiveClaim, GroupId, Inventory, PodId, to_u32};
+
+/// Members of one database that a request stops at the same time.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Departure {
+    pub(crate) database: GroupId,
+    pub(crate) members: Vec<PodId>,
+    pub(crate) manner: Manner,
+}
+
+/// For how long members are away, and who follows them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Manner {
+    /// They come back by themselves.
+    Restart,
+    /// They come back by themselves, and then the next ones go.
+    Rollout,
+    /// They stay members, and are down until the request is undone.
+    Fence,
+    /// They go for good. Unless they are taken out of the membership, they keep their votes.
+    ScaleDown { leaves_membership: bool },
+}
+
+/// What an update has to reserve, so that other requests count it before any cache shows it.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct ToReserve {
+    pub(crate) departures: Vec<Departure>,
+    pub(crate) archives: Vec<ArchiveClaim>,
+}
+
+impl ToReserve {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.departures.is_empty() && self.archives.is_empty()
+    }
+}
+
+/// Returns the members that are lost in the worst case if these go while live chaos takes others.
+pub(crate) fn with_live_chaos(
+    database: GroupId,
+    members: &[PodId],
+    inventory: &Inventory,
+) -> Vec<PodId> {
+    if inventory.active().is_empty() {
+        return members.to_vec();
+    }
+    measure_outage(database, &[(members.to_vec(), Mode::All)], inventory).0.witness
+}
+
+impl Departure {
+    /// Returns the working members that can be away at the same time as these, which are among them.
+    /// It is empty if the request adds nothing to what is down already.
+    pub(crate) fn worst_case(&self, database: Assessment<'_>, inventory: &Inventory) -> Vec<PodId> {
+        let health = database.health();
+        let mut gone = self.members.clone();
+        gone.retain(|member| health.is_up(*member));
+
+        // A rollout goes on to the next member as soon as all that stay are Ready.
+        let mut staying = database.group.members.clone();
+        staying.retain(|member| !self.members.contains(member));
+        if database.is_rolling_out()
+            && self.manner != Manner::Rollout
+            && staying.iter().all(|member| health.is_up(*member))
+        {
+            gone.extend(staying.into_iter().rfind(|member| !database.is_primary(*member)));
+        }
+
+        if gone.is_empty() { gone } else { with_live_chaos(self.database, &gone, inventory) }
+    }
+
+    /// Returns the database without the members of [`Self::worst_case`], with the quorum that it then needs.
+    pub(crate) fn outlook<'a>(
+        &self,
+        database: Assessment<'a>,
+        gone: &'a [PodId],
+        inventory: &Inventory,
+    ) -> Outlook<'a> {
+        let outlook = database.without(gone);
+        if !database.has_fixed_membership() {
+            return outlook.without_quorum();
+        }
+
+        let leaves_membership = self.manner == Manner::ScaleDown { leaves_membership: true }
+            || self.members.iter().all(|member| inventory.pod(*member).leaves_when_stopped());
+        // Only a standby with every commit is promoted, whatever becomes of the membership.
+        let needs_successor = outlook.lost_primary().is_some() && database.waits_for_standbys();
+        if leaves_membership && !needs_successor {
+            outlook.with_votes(database.group.size.saturating_sub(to_u32(self.members.len())))
+        } else {
+            outlook
+        }
+    }
+}

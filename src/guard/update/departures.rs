@@ -1,0 +1,80 @@
+//! Turns an update into the members that it takes away, and asks the same question of all of them.
+
+use super::change::{Affected, Change};
+use super::harm::Harm;
+use super::{rollout, scale};
+use crate::guard::members::{Departure, Manner, with_live_chaos};
+use crate::operators::DatabaseOperator;
+
+pub(super) fn of(change: &Change<'_>) -> Vec<Departure> {
+    let mut departures = Vec::new();
+    let subject = &change.subject;
+
+    if subject.group.is_empty() {
+        departures.extend(rollout::of_pod(change));
+    } else if change.is_of_workload() {
+        for affected in change.databases() {
+            departures.extend(scale::of_workload(change, affected));
+            departures.extend(rollout::of_workload(change, affected));
+        }
+    } else if let Some(operator) = DatabaseOperator::of(&subject.group)
+        && operator.kind == subject.kind
+        // The size of a resource with several shards does not say which of them shrinks.
+        && let [affected] = change.databases()[..]
+    {
+        departures.extend(scale::of_resource(change, affected, operator));
+        departures.extend(rollout::of_fence(change, affected, operator));
+    }
+
+    // Nothing can make the restart of a lone member safer, and its author expects it to be down.
+    departures.retain(|departure| {
+        matches!(departure.manner, Manner::ScaleDown { .. } | Manner::Fence)
+            || change.inventory.group(departure.database).size > 1
+    });
+    departures
+}
+
+/// Returns the harm of each departure. One update can have two for a database, and they add up.
+pub(super) fn harms(change: &Change<'_>, departures: &[Departure]) -> Vec<Harm> {
+    let mut harms: Vec<Harm> = Vec::new();
+
+    for (position, departure) in departures.iter().enumerate() {
+        let id = departure.database;
+        let Some(affected) = Affected::of(id, change.inventory) else { continue };
+        let database = affected.database;
+        let mut gone = departure.worst_case(database, change.inventory);
+
+        if change.is_ahead_of_inventory(database.group) {
+            gone = with_live_chaos(id, &departure.members, change.inventory);
+            gone.extend(&departure.members);
+        } else if gone.is_empty() || database.without(&[]).outage().is_some() {
+            // What is down already, or has no clients, is no worse off.
+            continue;
+        }
+
+        let mut judged = departure;
+        if let Some(earlier) = departures[..position].iter().find(|other| other.database == id) {
+            if harms.iter().any(|harm| harm.database == Some(id)) {
+                continue;
+            }
+            gone.extend(&earlier.members);
+            judged = earlier;
+        }
+
+        let outlook = judged.outlook(database, &gone, change.inventory);
+        let harm = if matches!(departure.manner, Manner::ScaleDown { .. }) {
+            scale::harm(change, affected, departure, outlook)
+        } else {
+            rollout::harm(change, affected, departure, outlook)
+        };
+        harms.extend(harm.map(|harm| with_former_members(harm, affected).to(id)));
+    }
+    harms
+}
+
+fn with_former_members(mut harm: Harm, affected: Affected<'_>) -> Harm {
+    if let Some(clause) = affected.database.health().former_members() {
+        harm.safe_way = harm.safe_way.next(clause);
+    }
+    harm
+}

@@ -1,0 +1,209 @@
+//! Interleaves every kind of removal on an etcd, with two replicas whose caches lag. The model in
+//! `cluster` counts the votes by itself.
+
+mod cluster;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use firebreak::admit::view::{View, judge_with_reservations};
+use firebreak::cluster::k8s::ledger_store::{LedgerStore, VersionedLedger};
+use firebreak::guard::judge::{Decision, Verdict};
+use firebreak::guard::ledger::{Reservation, settle};
+use firebreak::model::inventory::Inventory;
+use firebreak::server::webhook::reservations::{JudgedRequest, Ledgers};
+use serde_json::json;
+
+use super::reservations::MemoryStore;
+use crate::support::objects::blast_radius_policy;
+use crate::support::seeds::seeds;
+use crate::support::world::World;
+use cluster::{Action, Cluster, time_of};
+
+/// The most seconds by which a cache is behind.
+const MAX_LAG: usize = 6;
+/// The most seconds for which another webhook holds an eviction.
+const MAX_DELAY: usize = 10;
+
+struct Simulation {
+    rng: fastrand::Rng,
+    cluster: Cluster,
+    /// The cluster at each second so far.
+    history: Vec<View>,
+    store: Arc<MemoryStore>,
+    replicas: [Ledgers; 2],
+    /// The second that each replica's cache shows.
+    seen: [usize; 2],
+    /// Admitted actions, by the second in which the API server carries them out.
+    pending: Vec<(usize, Action)>,
+    log: Vec<String>,
+}
+
+impl Simulation {
+    fn new(seed: u64) -> Self {
+        let mut rng = fastrand::Rng::with_seed(seed);
+        let cluster = Cluster::new(rng.choice([3, 5]).unwrap(), rng.bool());
+        let store = Arc::new(MemoryStore::default());
+        let replicas = [(); 2].map(|()| Ledgers::new(store.clone()));
+
+        let log = vec![format!("seed {seed}")];
+        let mut simulation = Self {
+            rng,
+            cluster,
+            history: Vec::new(),
+            store,
+            replicas,
+            seen: [0; 2],
+            pending: Vec::new(),
+            log,
+        };
+        simulation.record();
+        simulation
+    }
+
+    fn record(&mut self) {
+        let policies = if let Some(first) = self.history.first() {
+            Arc::clone(&first.policies)
+        } else {
+            let spec =
+                json!({"drains": {}, "updates": {}, "limits": {"database": {"quorum": "Keep"}}});
+            Arc::new(World::new([blast_radius_policy("keep", &spec)]).policies())
+        };
+        self.history
+            .push(View { inventory: Arc::new(self.cluster.world().live_inventory()), policies });
+    }
+
+    /// Lets a second pass.
+    async fn step(&mut self) {
+        tokio::time::advance(Duration::from_secs(1)).await;
+        let second = self.history.len();
+
+        for (_, action) in self.pending.extract_if(.., |(due, _)| *due <= second) {
+            self.cluster.carry_out(action);
+        }
+        self.cluster.step(&mut self.rng);
+        self.record();
+
+        for seen in &mut self.seen {
+            if self.rng.bool() {
+                *seen = second;
+            }
+            *seen = second.saturating_sub(MAX_LAG).max(*seen);
+        }
+
+        for (name, stored) in self.store.all().await.unwrap() {
+            let age = |reservation: &Reservation| {
+                time_of(second).duration_since(reservation.since.parse().unwrap()).unsigned_abs()
+            };
+            let ledger = settle(&stored.ledger, &self.history[self.seen[0]].inventory, age);
+            self.store.write(&name, &VersionedLedger { ledger, ..stored }).await.unwrap();
+        }
+    }
+
+    /// Returns the verdict of one of the replicas, unless that asks for a retry.
+    async fn ask(&mut self, action: Action) -> Option<Verdict> {
+        let replica = self.rng.usize(..2);
+        let view = &self.history[self.seen[replica]];
+
+        // The webhook reads the pod that is being removed, and waits until its cache has that.
+        if let Action::Evict(ordinal) | Action::Delete(ordinal) = action
+            && self.cluster.is_ready(ordinal)
+            && !shows_present_pod(&view.inventory, &self.history[self.seen[replica]..], ordinal)
+        {
+            return None;
+        }
+
+        let request = self.cluster.request(action)?;
+        let now = time_of(self.history.len() - 1);
+        let verdict = judge_with_reservations(view, &request, now, &[]);
+        let judged =
+            JudgedRequest { instead: None, view, request: &request, verdict: &verdict, now };
+        let verdict = self.replicas[replica].admit(judged).await;
+
+        self.log.push(format!(
+            "{now} as of {}: {action:?}: {:?} {:?}",
+            self.seen[replica], verdict.decision, verdict.warnings
+        ));
+        Some(verdict)
+    }
+
+    fn assert_quorum(&self) {
+        assert!(self.cluster.has_quorum(), "{}\n{:?}", self.log.join("\n"), self.cluster);
+    }
+}
+
+/// Whether the pod is Ready in a cache, and has been so ever since.
+fn shows_present_pod(cached: &Inventory, since: &[View], ordinal: usize) -> bool {
+    let is_healthy = |inventory: &Inventory| {
+        let pod = inventory.find_pod("kv", &format!("etcd-{ordinal}"));
+        pod.is_some_and(|pod| inventory.pod(pod).healthy)
+    };
+    is_healthy(cached) && since.iter().all(|view| is_healthy(&view.inventory))
+}
+
+/// Whether a verdict admits a request without announcing an outage. A database without a spare member gets only a warning.
+fn is_called_safe(verdict: &Verdict) -> bool {
+    verdict.decision == Decision::Allow
+        && verdict.warnings.iter().all(|warning| !warning.plain().contains("no quorum"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_admitted_sequence_takes_the_quorum() {
+    let mut admitted = BTreeMap::<&str, usize>::new();
+
+    for seed in seeds(40) {
+        let mut simulation = Simulation::new(seed);
+        for _ in 0..90 {
+            // Requests come in bursts, between which the database can recover.
+            let burst = if simulation.rng.u8(..8) == 0 { 3 } else { 0 };
+            for _ in 0..burst {
+                let action = simulation.cluster.random_action(&mut simulation.rng);
+                if !simulation.ask(action).await.is_some_and(|verdict| is_called_safe(&verdict)) {
+                    continue;
+                }
+
+                *admitted.entry(action.kind()).or_default() += 1;
+                if matches!(action, Action::Evict(_)) && simulation.rng.bool() {
+                    let due = simulation.history.len() + simulation.rng.usize(..MAX_DELAY);
+                    simulation.pending.push((due, action));
+                } else {
+                    simulation.cluster.carry_out(action);
+                }
+            }
+
+            simulation.step().await;
+            simulation.assert_quorum();
+        }
+    }
+
+    // A guard that denied everything would keep the quorum too.
+    assert_eq!(admitted.len(), Action::KINDS, "{admitted:?}");
+    assert!(admitted.values().all(|count| *count >= 5), "{admitted:?}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn every_drain_of_a_healthy_database_ends() {
+    for seed in seeds(10) {
+        let mut simulation = Simulation::new(seed);
+        let mut waiting: Vec<usize> = (0..simulation.cluster.size()).collect();
+
+        // All nodes are drained at once, and each drain retries every five seconds.
+        for second in 0..200 {
+            for ordinal in waiting.clone().into_iter().filter(|_| second % 5 == 0) {
+                let verdict = simulation.ask(Action::Evict(ordinal)).await;
+                if verdict.is_some_and(|verdict| verdict.decision != Decision::Deny) {
+                    simulation.cluster.carry_out(Action::Evict(ordinal));
+                    waiting.retain(|other| *other != ordinal);
+                }
+            }
+
+            simulation.step().await;
+            simulation.assert_quorum();
+            if waiting.is_empty() {
+                break;
+            }
+        }
+        assert!(waiting.is_empty(), "{}", simulation.log.join("\n"));
+    }
+}
