@@ -30,7 +30,9 @@ from long.kills.layout import HERE, LAYOUTS, Layout, manifest
 pytestmark = [pytest.mark.tools(CLOUDNATIVE_PG), pytest.mark.unit("node-upgrade")]
 
 DRAIN_SECONDS = 300
-MAJORITY = 2
+# The members that each database needs for a write. CloudNativePG replicates asynchronously by default, and restarts its
+# primary by itself when that one's node is cordoned.
+QUORUM = {"cloudnative-pg": 1, "etcd": 2, "galera": 2, "mongodb": 2, "patroni": 2}
 MEMBERS = "e2e=member"
 
 
@@ -82,6 +84,9 @@ class Outcome:
     fewest: dict[str, int]
     lost: dict[str, int]
     gaps: dict[str, float]
+
+    def without_quorum(self) -> list[str]:
+        return [name for name, fewest in self.fewest.items() if fewest < QUORUM[name]]
 
     def __str__(self) -> str:
         drains = ", ".join("no end" if seconds is None else f"{seconds:.0f} s" for seconds in self.drains)
@@ -193,7 +198,7 @@ def estate(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Estate]
 
 
 def assert_nothing_is_lost(outcome: Outcome) -> None:
-    assert min(outcome.fewest.values()) >= MAJORITY, outcome
+    assert not outcome.without_quorum(), outcome
     assert not any(outcome.lost.values()), outcome
 
 
@@ -220,4 +225,4 @@ def test_same_upgrade_without_firebreak_takes_a_quorum(estate: Estate, results: 
     print(outcome)
     results.add("Node upgrade, in turn", "no guard", str(outcome))
 
-    assert min(outcome.fewest.values()) < MAJORITY, outcome
+    assert outcome.without_quorum(), outcome
