@@ -2033,6 +2033,130 @@ spec:
                   CEL expression for the number of standbys that must confirm a commit, or `null`
                   if unknown.
                 type: string
+              updates:
+                description: >-
+                  What an update of the operator's resources may change, for each kind. Without
+                  it, every change gets a warning.
+                items:
+                  description: |-
+                    What the fields of one kind mean for an update. A path such as `spec.pools.*.size` covers everything below it, and the
+                    longest path decides. A change of a field that no path covers gets a warning.
+                  properties:
+                    claims:
+                      description: Paths of the members' claims. They may grow, and may not go.
+                      items:
+                        type: string
+                      type: array
+                    components:
+                      description: Paths of the parts that describe other pods with those names, such as proxies.
+                      items:
+                        type: string
+                      type: array
+                    dataNames:
+                      description: >-
+                        Paths of the names and counts that identify data. A name may not go, and a
+                        count may not shrink.
+                      items:
+                        type: string
+                      type: array
+                    fixed:
+                      description: Paths of the fields that may not change once the database has data.
+                      items:
+                        type: string
+                      type: array
+                    harmless:
+                      description: Paths of the fields whose change cannot harm the database.
+                      items:
+                        type: string
+                      type: array
+                    kind:
+                      description: >-
+                        Kind and API group, such as `KafkaNodePool.kafka.strimzi.io`. Defaults to those
+                        of `resource`.
+                      type: string
+                    members:
+                      description: >-
+                        Paths of the parts that describe members with the usual names of a pod's
+                        fields, such as `resources`.
+                      items:
+                        type: string
+                      type: array
+                    podTemplates:
+                      description: Paths of the members' pod templates.
+                      items:
+                        type: string
+                      type: array
+                    rules:
+                      description: Harms that the paths alone cannot express.
+                      items:
+                        description: A harm of an update.
+                        properties:
+                          effect:
+                            description: Clause that follows "the update", such as `makes its database read-only`.
+                            maxLength: 200
+                            minLength: 1
+                            type: string
+                          fields:
+                            description: Paths of which one must change for the rule to be evaluated.
+                            items:
+                              type: string
+                            type: array
+                          reason:
+                            description: The reason for which the update is denied. Without one, it gets a warning.
+                            enum:
+                            - BackupsStopped
+                            - DatabaseRemoved
+                            - FixedFieldChanged
+                            - QuorumLost
+                            - null
+                            type: string
+                          safeWay:
+                            description: How to reach the same goal without the harm.
+                            type: string
+                          when:
+                            description: >-
+                              CEL expression on `object` and `oldObject` that is true for the harm. A harm
+                              that the old object has too is not reported.
+                            type: string
+                        required:
+                        - effect
+                        - fields
+                        - when
+                        type: object
+                      maxItems: 16
+                      type: array
+                    scalesDownSafely:
+                      description: >-
+                        Whether the operator moves the data and the vote away from a member before it
+                        stops it.
+                      type: boolean
+                    settings:
+                      description: >-
+                        Paths of the fields that only the server can judge. They get no warning, and
+                        `check` lists them.
+                      items:
+                        type: string
+                      type: array
+                    sizes:
+                      description: Paths of the numbers of members.
+                      items:
+                        type: string
+                      type: array
+                    unchecked:
+                      description: Paths below the others whose change gets the warning all the same.
+                      items:
+                        type: string
+                      type: array
+                    version:
+                      description: >-
+                        Paths of the server's version or image. A change is judged by the steps that
+                        the engine allows.
+                      items:
+                        type: string
+                      type: array
+                  type: object
+                maxItems: 8
+                type: array
               variables:
                 description: Named values that expressions, and later variables, read as `variables.NAME`.
                 items:
@@ -9603,12 +9727,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - list
@@ -10074,6 +10200,13 @@ rules:
   - redis.redis.opstreelabs.in
   resources:
   - redissentinels
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
   verbs:
   - list
   - watch
@@ -10750,12 +10883,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -11221,6 +11356,13 @@ rules:
   - redis.redis.opstreelabs.in
   resources:
   - redissentinels
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
   verbs:
   - get
   - list
@@ -11304,12 +11446,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - list
@@ -11779,6 +11923,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - snapshot.storage.k8s.io
   resources:
   - volumesnapshotclasses
@@ -11857,9 +12008,11 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - persistentvolumeclaims
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -12441,9 +12594,11 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - persistentvolumeclaims
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -13041,9 +13196,11 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - persistentvolumeclaims
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -13764,12 +13921,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -14293,6 +14452,14 @@ rules:
   - redis.redis.opstreelabs.in
   resources:
   - redissentinels
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
   verbs:
   - get
   - list
@@ -19081,6 +19248,7 @@ webhooks:
     operations:
     - UPDATE
     resources:
+    - poolers
     - scheduledbackups
     scope: "*"
   - apiGroups:
@@ -19191,6 +19359,157 @@ webhooks:
     - deployments/scale
     scope: "*"
   - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - foundationdbclusters/scale
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - petsets/scale
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters/scale
+    - components/scale
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cassandradatacenters/scale
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cephclusters/scale
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhousekeeperinstallations/scale
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhouseinstallations/scale
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redpandas/scale
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters/scale
+    - pdgroups/scale
+    - pds/scale
+    - tikvgroups/scale
+    - tikvs/scale
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - strimzipodsets/scale
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - crdbclusters/scale
+    - crdbnodes/scale
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redisfailovers/scale
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - dragonflies/scale
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - elasticsearches/scale
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters/scale
+    - etcdmembers/scale
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters/scale
+    scope: "*"
+  - apiGroups:
     - k8s.mariadb.com
     apiVersions:
     - "*"
@@ -19198,6 +19517,66 @@ webhooks:
     - UPDATE
     resources:
     - mariadbs/scale
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - k8ssandraclusters/scale
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - kafkanodepools/scale
+    - kafkas/scale
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs/scale
+    - mongodbs/scale
+    - mssqlservers/scale
+    - mysqls/scale
+    - postgreses/scale
+    - redises/scale
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tenants/scale
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mysqlclusters/scale
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mongodbcommunity/scale
     scope: "*"
   - apiGroups:
     - mysql.oracle.com
@@ -19209,6 +19588,43 @@ webhooks:
     - innodbclusters/scale
     scope: "*"
   - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters/scale
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters/scale
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters/scale
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - vlclusters/scale
+    - vmclusters/scale
+    scope: "*"
+  - apiGroups:
     - pgv2.percona.com
     apiVersions:
     - "*"
@@ -19216,6 +19632,28 @@ webhooks:
     - UPDATE
     resources:
     - perconapgclusters/scale
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tidbclusters/scale
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdlockservers/scale
+    - vitesscells/scale
+    - vitessclusters/scale
+    - vitesskeyspaces/scale
+    - vitessshards/scale
     scope: "*"
   - apiGroups:
     - postgres-operator.crunchydata.com
@@ -19262,6 +19700,73 @@ webhooks:
     resources:
     - perconaxtradbclusters/scale
     scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - rabbitmqclusters/scale
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redis/scale
+    - redisclusters/scale
+    - redisreplications/scale
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - scyllaclusters/scale
+    - scylladbdatacenters/scale
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - sgclusters/scale
+    - sgshardedclusters/scale
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - valkeyclusters/scale
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - instancesets/scale
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - zookeeperclusters/scale
+    scope: "*"
   sideEffects: NoneOnDryRun
   timeoutSeconds: 2
 - admissionReviewVersions:
@@ -19289,6 +19794,7 @@ webhooks:
     - DELETE
     resources:
     - nodes
+    - services
     scope: "*"
   - apiGroups:
     - batch
@@ -19316,6 +19822,7 @@ webhooks:
     operations:
     - DELETE
     resources:
+    - poolers
     - scheduledbackups
     scope: "*"
   sideEffects: NoneOnDryRun
@@ -19363,6 +19870,94 @@ webhooks:
     - DELETE
     resources:
     - deployments
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: >-
+      oldObject == null || (has(object.spec)) != (has(oldObject.spec)) ||
+      (has(object.spec)) && object.spec != oldObject.spec
+    name: spec-changed
+  matchPolicy: Equivalent
+  name: write.autoscaler.firebreak.dev
+  rules:
+  - apiGroups:
+    - autoscaling
+    apiVersions:
+    - "*"
+    operations:
+    - CREATE
+    - UPDATE
+    resources:
+    - horizontalpodautoscalers
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: >-
+      (has(object.spec) && has(object.spec.selector)) != (has(oldObject.spec) &&
+      has(oldObject.spec.selector)) || (has(object.spec) && has(object.spec.selector)) &&
+      object.spec.selector != oldObject.spec.selector
+    name: selector-changed
+  matchPolicy: Equivalent
+  name: update.service.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - services
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  matchPolicy: Equivalent
+  name: resize.pod.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - pods/resize
     scope: "*"
   sideEffects: NoneOnDryRun
   timeoutSeconds: 2

@@ -18,6 +18,18 @@ spec:
   busy: resource != null && resource.?status.?status.orValue('') == 'InProgress'
   assumptions:
     - text: every table is replicated within its shard, and inserts do not set insert_quorum
+  # The operator deletes the hosts that the spec no longer names, with their claims.
+  updates:
+    - podTemplates: [spec.templates.podTemplates.*]
+      claims: [spec.templates.volumeClaimTemplates.*]
+      dataNames:
+        - spec.configuration.clusters.*.name
+        - spec.configuration.clusters.*.layout.shardsCount
+        - spec.configuration.clusters.*.layout.shards.*.name
+        - spec.defaults.templates.dataVolumeClaimTemplate
+      sizes: [spec.configuration.clusters.*.layout.replicasCount]
+      harmless: [spec.taskID]
+      settings: [spec.configuration.settings|files|users|profiles|quotas, spec.templates.serviceTemplates, spec.reconciling|reconcile]
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile

@@ -39,3 +39,15 @@ spec:
   dataVolume: elasticsearch-data
   assumptions:
     - text: every index has at least one replica
+  updates:
+    - version: [spec.version|image]
+      podTemplates: [spec.nodeSets.*.podTemplate]
+      claims: [spec.nodeSets.*.volumeClaimTemplates]
+      sizes: [spec.nodeSets.*.count]
+      # The operator moves the shards away, and excludes the node from voting.
+      scalesDownSafely: true
+      harmless: [spec.monitoring|revisionHistoryLimit]
+      settings:
+        - spec.auth|http|transport|secureSettings|remoteClusters|remoteClusterServer|podDisruptionBudget|updateStrategy|serviceAccountName
+        - spec.nodeSets.*.config
+      unchecked: [spec.nodeSets.*.name, spec.nodeSets.*.config.*roles|path*|discovery*|*master*, spec.nodeSets.*.config.node.roles]

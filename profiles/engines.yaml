@@ -15,6 +15,8 @@
 # clientPort   a pod that declares it is taken to use the default ports
 # peerPorts    ports for replication, elections and gossip; the first is always in use
 # dataVariable a variable that only its server has, which identifies it under an image of any name
+# passwordVariable
+#              a variable that identifies its server too, if that has a volume at its dataDirectory
 # removeMember how to take {pod} out of the membership; until then the member counts for the quorum, also without a pod
 # listsMembers its membership is the list of servers in its settings, so a restart with another list changes it
 # leavesQuorum a member that is shut down leaves the quorum by itself
@@ -26,13 +28,20 @@
 # noDowngrade  an earlier minor version cannot read the files of a later one
 # oldestPatchDowngrade
 #              an earlier patch release of this series cannot read the files of a later one
+# noPatchDowngrade
+#              no earlier patch release can read the files of a later one
+# safeUpgrades the later versions that start on its files: Patch (default), Minor or Any; any other step gets a warning
+# stops        the series that no upgrade may skip; a step up to the last of them is otherwise safe
+# beforeStep   what must be done before each step to another series
+# sortsByLibrary
+#              its indexes depend on how the C library of the image sorts text
 # startsTogether
 #              after all members have stopped, they find the newest data by themselves
 # startStep    what a user must do to start it on its old volumes
 # resetPassword
 #              how to set new passwords in its data without knowing the old ones
 #
-# An engine inherits its components, its peer ports and the last ten facts from one whose name it starts with.
+# An engine inherits its components, its peer ports and the facts from `removeMember` on from one whose name it starts with.
 cassandra:
   names: [cassandra]
   ports: [9042]
@@ -76,6 +85,7 @@ elasticsearch:
   removeMember: "exclude {pod} from shard allocation and from voting"
   majorVersions: true
   noDowngrade: true
+  noPatchDowngrade: true
   startsTogether: true
 etcd:
   names: [etcd]
@@ -86,6 +96,7 @@ etcd:
   dataVariable: ETCD_DATA_DIR
   removeMember: "run `etcdctl member remove` with the ID that `etcdctl member list` shows for {pod}"
   noDowngrade: true
+  stops: ["3.1", "3.2", "3.3", "3.4", "3.5", "3.6"]
   startsTogether: true
 kafka:
   names: [cp-kafka, kafka]
@@ -95,6 +106,7 @@ kafka:
   clientPort: 9092
   peerPorts: [9092, 9090, 9091, 9093, 9094]
   removeMember: "reassign the partitions of {pod}"
+  safeUpgrades: Minor
   startsTogether: true
   startStep: >-
     With Strimzi, first create its KafkaNodePools, KafkaTopics and KafkaUsers, or the operator deletes those that it does not find. Create the Kafka
@@ -123,6 +135,7 @@ minio:
   clientPort: 9000
   peerPorts: [9000]
   removeMember: "decommission the whole pool of {pod}, because a pool cannot shrink"
+  safeUpgrades: Any
   startsTogether: true
 mongodb:
   electsPrimary: true
@@ -146,6 +159,8 @@ mssql:
 mysql:
   names: [mysql, mysql-server, percona-server]
   ports: [3306, 33060]
+  passwordVariable: MYSQL_ROOT_PASSWORD
+  dataDirectory: /var/lib/mysql
   replication: PrimaryReplica
   clientPort: 3306
   peerPorts: *mysql-peers
@@ -174,8 +189,9 @@ opensearch:
   removeMember: "exclude {pod} from shard allocation and from voting"
   majorVersions: true
   noDowngrade: true
+  noPatchDowngrade: true
   startsTogether: true
-# Any other name that starts with `percona-`.
+# Any other name that starts with `percona-`, and names no other engine.
 percona:
   clientPort: 3306
   peerPorts: *mysql-peers
@@ -185,12 +201,13 @@ percona-xtradb-cluster:
   names: [percona-xtradb-cluster]
   startStep: *galera-step
 postgresql:
-  names: [percona-postgresql, pgvector, postgis, postgres, postgresql, spilo, timescaledb, timescaledb-ha]
+  names: [percona-distribution-postgresql, percona-postgresql, pgvector, postgis, postgres, postgresql, spilo, timescaledb, timescaledb-ha]
   ports: [5432]
   replication: PrimaryReplica
   clientPort: 5432
   peerPorts: [5432]
   dataVariable: PGDATA
+  sortsByLibrary: true
   majorVersions: true
   resetPassword: "run `ALTER ROLE NAME PASSWORD '...'` for each role, with psql in the primary's pod; if that asks for a password, first set `trust` for local connections in pg_hba.conf"
 postgresql-ha: {names: [postgresql-ha, postgresql-repmgr], electsPrimary: true, voters: [witness], sharedQuorum: [postgresql, witness]}
@@ -205,6 +222,9 @@ rabbitmq:
   clientPort: 5672
   peerPorts: [25672, 4369]
   removeMember: "stop {pod}, and run `rabbitmqctl forget_cluster_node` for it"
+  noDowngrade: true
+  stops: ["3.8", "3.9", "3.10", "3.11", "3.12", "3.13", "4.2"]
+  beforeStep: run `rabbitmqctl enable_feature_flag all`, because the next series does not start while a feature flag is off
 redis:
   names: [redis, redis-ha, redis-stack-server]
   ports: [6379]

@@ -30,3 +30,13 @@ spec:
   assumptions:
     - text: clients do not ask for the write concern majority, to which an arbiter does not contribute
       when: members.exists(m, m.workload.endsWith('-arb'))
+  updates:
+    - version: [spec.version]
+      podTemplates: [spec.statefulSet.spec.template]
+      claims: [spec.statefulSet.spec.volumeClaimTemplates]
+      sizes: [spec.members]
+      # The operator takes one member at a time out of the replica set.
+      scalesDownSafely: true
+      harmless: [spec.prometheus, spec.statefulSet.metadata]
+      settings: [spec.additionalMongodConfig|additionalConnectionStringConfig|agent|users|security|replicaSetHorizons]
+      unchecked: [spec.additionalMongodConfig.*dbPath|replication*, spec.additionalMongodConfig.storage.dbPath]

@@ -18,3 +18,12 @@ spec:
   # No `dataVolume`: the log and segments of quorum queues may be on further volumes of any name.
   assumptions:
     - text: every queue is a quorum queue or a stream with at least three replicas
+  updates:
+    # The operator refuses a scale-down, and then applies no other change either.
+    - version: [spec.image]
+      members: [spec]
+      podTemplates: [spec.override.statefulSet.spec.template]
+      claims: [spec.persistence, spec.override.statefulSet.spec.volumeClaimTemplates]
+      sizes: [spec.replicas]
+      harmless: [spec.skipPostDeploySteps|delayStartSeconds]
+      settings: [spec.rabbitmq|service|tls|secretBackend|autoEnableAllFeatureFlags, spec.override.service]

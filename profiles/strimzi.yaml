@@ -56,6 +56,32 @@ spec:
         matchExpressions: [{key: strimzi.io/broker-role, operator: NotIn, values: ["false"]}]
       expression: "size(variables.kafkas) > 0 ? voters - variables.spareBrokers : voters < 3 ? voters : voters - 1"
   peerPorts: [9090, 9091]
+  updates:
+    - kind: Kafka.kafka.strimzi.io
+      version: [spec.kafka.version|image]
+      members: [spec.kafka, spec.kafka.template.pod]
+      claims: [spec.kafka|zookeeper.storage, spec.kafka.storage.volumes.*]
+      sizes: [spec.kafka|zookeeper.replicas]
+      harmless: [spec.kafkaExporter|maintenanceTimeWindows, spec.kafka|zookeeper.logging|metricsConfig|jmxOptions]
+      settings:
+        - spec.entityOperator|cruiseControl|clusterCa|clientsCa
+        - spec.kafka|zookeeper.config|jvmOptions|listeners|quotas|rack|template
+        - spec.zookeeper.resources|livenessProbe|readinessProbe
+    - kind: KafkaNodePool.kafka.strimzi.io
+      members: [spec, spec.template.pod]
+      claims: [spec.storage, spec.storage.volumes.*]
+      sizes: [spec.replicas]
+      # The operator refuses to remove a broker that has partitions.
+      scalesDownSafely: true
+      settings: [spec.jvmOptions|template]
+      rules:
+        - fields: [spec.replicas|roles]
+          when: >-
+            ('controller' in object.spec.roles ? object.spec.replicas : 0)
+            != ('controller' in oldObject.spec.roles ? oldObject.spec.replicas : 0)
+          effect: changes the number of controllers, whose quorum is static, so that they can lose it
+          safeWay: keep the controllers as they are, and scale a pool that has only brokers
+          reason: QuorumLost
   assumptions:
     - text: no topic without a KafkaTopic has fewer replicas or a higher min.insync.replicas than the defaults in its Kafka resource
       when: size(variables.kafkas) > 0

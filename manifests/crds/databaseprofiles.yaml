@@ -566,6 +566,130 @@ spec:
                   CEL expression for the number of standbys that must confirm a commit, or `null`
                   if unknown.
                 type: string
+              updates:
+                description: >-
+                  What an update of the operator's resources may change, for each kind. Without
+                  it, every change gets a warning.
+                items:
+                  description: |-
+                    What the fields of one kind mean for an update. A path such as `spec.pools.*.size` covers everything below it, and the
+                    longest path decides. A change of a field that no path covers gets a warning.
+                  properties:
+                    claims:
+                      description: Paths of the members' claims. They may grow, and may not go.
+                      items:
+                        type: string
+                      type: array
+                    components:
+                      description: Paths of the parts that describe other pods with those names, such as proxies.
+                      items:
+                        type: string
+                      type: array
+                    dataNames:
+                      description: >-
+                        Paths of the names and counts that identify data. A name may not go, and a
+                        count may not shrink.
+                      items:
+                        type: string
+                      type: array
+                    fixed:
+                      description: Paths of the fields that may not change once the database has data.
+                      items:
+                        type: string
+                      type: array
+                    harmless:
+                      description: Paths of the fields whose change cannot harm the database.
+                      items:
+                        type: string
+                      type: array
+                    kind:
+                      description: >-
+                        Kind and API group, such as `KafkaNodePool.kafka.strimzi.io`. Defaults to those
+                        of `resource`.
+                      type: string
+                    members:
+                      description: >-
+                        Paths of the parts that describe members with the usual names of a pod's
+                        fields, such as `resources`.
+                      items:
+                        type: string
+                      type: array
+                    podTemplates:
+                      description: Paths of the members' pod templates.
+                      items:
+                        type: string
+                      type: array
+                    rules:
+                      description: Harms that the paths alone cannot express.
+                      items:
+                        description: A harm of an update.
+                        properties:
+                          effect:
+                            description: Clause that follows "the update", such as `makes its database read-only`.
+                            maxLength: 200
+                            minLength: 1
+                            type: string
+                          fields:
+                            description: Paths of which one must change for the rule to be evaluated.
+                            items:
+                              type: string
+                            type: array
+                          reason:
+                            description: The reason for which the update is denied. Without one, it gets a warning.
+                            enum:
+                            - BackupsStopped
+                            - DatabaseRemoved
+                            - FixedFieldChanged
+                            - QuorumLost
+                            - null
+                            type: string
+                          safeWay:
+                            description: How to reach the same goal without the harm.
+                            type: string
+                          when:
+                            description: >-
+                              CEL expression on `object` and `oldObject` that is true for the harm. A harm
+                              that the old object has too is not reported.
+                            type: string
+                        required:
+                        - effect
+                        - fields
+                        - when
+                        type: object
+                      maxItems: 16
+                      type: array
+                    scalesDownSafely:
+                      description: >-
+                        Whether the operator moves the data and the vote away from a member before it
+                        stops it.
+                      type: boolean
+                    settings:
+                      description: >-
+                        Paths of the fields that only the server can judge. They get no warning, and
+                        `check` lists them.
+                      items:
+                        type: string
+                      type: array
+                    sizes:
+                      description: Paths of the numbers of members.
+                      items:
+                        type: string
+                      type: array
+                    unchecked:
+                      description: Paths below the others whose change gets the warning all the same.
+                      items:
+                        type: string
+                      type: array
+                    version:
+                      description: >-
+                        Paths of the server's version or image. A change is judged by the steps that
+                        the engine allows.
+                      items:
+                        type: string
+                      type: array
+                  type: object
+                maxItems: 8
+                type: array
               variables:
                 description: Named values that expressions, and later variables, read as `variables.NAME`.
                 items:

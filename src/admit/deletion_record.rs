@@ -11,6 +11,7 @@ use crate::api::history::deletion::{DeletionRecord, RecordedBackup};
 use crate::base::address::without_credentials;
 use crate::base::object::ObjectRef;
 use crate::base::request::{Operation, Request};
+use crate::guard::case;
 use crate::guard::deletion::confirmation::Confirmation;
 use crate::guard::deletion::{self, DataLoss, Effect};
 use crate::guard::judge::Verdict;
@@ -42,7 +43,7 @@ pub(crate) fn records(
         DeletionRecord {
             time: Rfc3339Time(now),
             user: request.user.name.clone(),
-            request: format!("{verb} {}", deletion::subject(request)),
+            request: format!("{verb} {}", case::subject(request)),
             kind: group.kind.to_string(),
             namespace: group.namespace.to_string(),
             name: group.name.to_string(),

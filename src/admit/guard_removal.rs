@@ -13,8 +13,9 @@ use crate::api::history::intervention::{Area, EndedGuard, Intervention};
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::advice::{Advice, advice, command};
 use crate::base::request::{Operation, Request, User};
+use crate::guard::case;
 use crate::guard::deletion::confirmation::CONFIRM;
-use crate::guard::deletion::{self, CRD, HOUSEKEEPERS, annotate, is_scratch, name_list};
+use crate::guard::deletion::{CRD, HOUSEKEEPERS, annotate, is_scratch, name_list};
 use crate::guard::judge::{Guard, Verdict};
 use crate::guard::policy::{Policy, PolicySet, Reason, UPDATES_LIMIT, Violation, built_in_policy};
 use crate::model::inventory::Group;
@@ -185,7 +186,7 @@ impl GuardRemoval {
             });
         }
         Verdict {
-            subject: deletion::subject(request),
+            subject: case::subject(request),
             warnings: sentences.into_iter().map(Advice::from).collect(),
             ..Verdict::of(request, violations).by(Guard::Installation)
         }
@@ -205,7 +206,7 @@ impl GuardRemoval {
         Intervention {
             time: Rfc3339Time(now),
             user: request.user.name.clone(),
-            object: deletion::subject(request).to_string(),
+            object: case::subject(request).to_string(),
             namespaces: Vec::new(),
             effect: format!("{verb} {}", self.effects.join(", and ")),
             reason: String::new(),

@@ -172,6 +172,13 @@ fn warn_of_stale_cache(verdict: &mut Verdict, request: &Request, inventory: &Inv
 
 /// Adds the verdict on what a request leaves to another one, so that its sender learns of all obstacles at once.
 fn add_harms(verdict: &mut Verdict, on_harm: Verdict) {
+    verdict.unchecked_fields.extend(on_harm.unchecked_fields);
+    if let Some(pass) = on_harm.passed {
+        // A workload that is a database may be chaos too.
+        verdict.passed = verdict.passed.and(Some(pass));
+        return;
+    }
+
     if verdict.passed.take().is_some() {
         verdict.subject = on_harm.subject;
     }

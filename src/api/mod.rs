@@ -5,6 +5,7 @@ pub(crate) mod reason;
 pub mod common;
 pub mod policy;
 pub mod profile;
+mod profile_updates;
 pub mod restore_test;
 pub mod backup_defaults;
 pub mod ledger;

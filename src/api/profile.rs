@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::common::condition::Condition;
 use super::policy::{Selector, SelectorRequirement};
+use super::profile_updates::ProfileUpdatesSpec;
 
 /// DatabaseProfile declares the members, leader and quorum of all instances of a stateful system.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema, CustomResource)]
@@ -128,6 +129,10 @@ pub struct DatabaseProfileSpec {
     /// How its members start again after all have stopped. Without a rule, `undelete` starts no member of several.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) start_rule: Option<ProfileStartRule>,
+    /// What an update of the operator's resources may change, for each kind. Without it, every change gets a warning.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 8))]
+    pub(crate) updates: Vec<ProfileUpdatesSpec>,
 }
 
 /// Selects members of a database. All fields must match.

@@ -310,8 +310,13 @@ reasons! {
         origin: Limit, depends_on: Target, breach: Never,
         ends_with: OwnRemedy, fix: Other,
     }
-    /// The request restarts a member that no node would take again.
+    /// The request restarts a member that no node, or its namespace, would take again.
     MemberUnschedulable after ProtectedTarget {
+        origin: Limit, depends_on: Target, breach: Never,
+        ends_with: OwnRemedy, fix: Other,
+    }
+    /// The request changes a field that is fixed once the database has data.
+    FixedFieldChanged after ProtectedTarget {
         origin: Limit, depends_on: Target, breach: Never,
         ends_with: OwnRemedy, fix: Other,
     }

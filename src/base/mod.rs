@@ -4,6 +4,7 @@ pub mod object;
 pub mod selector;
 pub(crate) mod selector_text;
 pub(crate) mod glob;
+pub(crate) mod changes;
 pub mod request;
 pub mod advice;
 pub(crate) mod address;

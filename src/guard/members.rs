@@ -2,7 +2,7 @@
 //! serve, together with whatever else is going?
 
 use crate::chaos::Mode;
-use crate::guard::blast::measure_outage;
+use crate::guard::blast::{self, measure_outage};
 use crate::model::assessment::{Assessment, Outlook};
 use crate::model::inventory::{ArchiveClaim, GroupId, Inventory, PodId, to_u32};
 
@@ -19,8 +19,9 @@ pub(crate) struct Departure {
 pub(crate) enum Manner {
     /// They come back by themselves.
     Restart,
-    /// They come back by themselves, and then the next ones go.
-    Rollout,
+    /// They come back by themselves, and then the next ones go. A parallel rollout begins without waiting for
+    /// other members that are down.
+    Rollout { is_parallel: bool },
     /// They stay members, and are down until the request is undone.
     Fence,
     /// They go for good. Unless they are taken out of the membership, they keep their votes.
@@ -52,6 +53,15 @@ pub(crate) fn with_live_chaos(
     measure_outage(database, &[(members.to_vec(), Mode::All)], inventory).0.witness
 }
 
+/// Whether live chaos hits a member of the database, or waits for one.
+pub(crate) fn is_under_live_chaos(database: GroupId, inventory: &Inventory) -> bool {
+    inventory.active().iter().any(|active| {
+        let blast = blast::measure(&active.experiment, inventory);
+        blast.impacts.iter().any(|impact| impact.group == database && impact.effect.takes_down())
+            || blast.faults.iter().any(|fault| fault.armed && fault.addressable.contains(&database))
+    })
+}
+
 impl Departure {
     /// Returns the working members that can be away at the same time as these, which are among them.
     /// It is empty if the request adds nothing to what is down already.
@@ -60,17 +70,47 @@ impl Departure {
         let mut gone = self.members.clone();
         gone.retain(|member| health.is_up(*member));
 
-        // A rollout goes on to the next member as soon as all that stay are Ready.
         let mut staying = database.group.members.clone();
-        staying.retain(|member| !self.members.contains(member));
-        if database.is_rolling_out()
-            && self.manner != Manner::Rollout
-            && staying.iter().all(|member| health.is_up(*member))
-        {
-            gone.extend(staying.into_iter().rfind(|member| !database.is_primary(*member)));
+        staying.retain(|member| !self.members.contains(member) && !database.is_leaving(*member));
+        if matches!(self.manner, Manner::ScaleDown { .. }) && database.is_one_stateful_set() {
+            // An earlier scale-down has taken the members above these, even if the cache does not show that yet.
+            let ordinal = |member: &PodId| inventory.pod(*member).ordinal();
+            if let Some(lowest_to_go) = self.members.iter().map(ordinal).min() {
+                staying.retain(|member| ordinal(member) < lowest_to_go);
+            }
         }
 
-        if gone.is_empty() { gone } else { with_live_chaos(self.database, &gone, inventory) }
+        // A rollout goes on to the next member as soon as all that stay are Ready. Members that stay away
+        // are still gone then, however long that takes.
+        let goes_on = staying.iter().all(|member| health.is_up(*member));
+        let meets_rollout = match self.manner {
+            Manner::Rollout { is_parallel } => goes_on && is_parallel && !gone.is_empty(),
+            Manner::Restart => goes_on,
+            Manner::Fence | Manner::ScaleDown { .. } => true,
+        };
+
+        let mut cases: Vec<Vec<PodId>> = Vec::new();
+        if database.is_rolling_out() && meets_rollout {
+            let may_be_next =
+                |member: &&PodId| health.is_up(**member) && !database.is_primary(**member);
+            for next in staying.iter().filter(may_be_next) {
+                cases.push([&gone[..], &[*next]].concat());
+            }
+        }
+        // Chaos can outlast the turn of the first members, and meet that of any other.
+        if self.is_rollout() && is_under_live_chaos(self.database, inventory) {
+            cases.extend(staying.iter().map(|member| vec![*member]));
+        }
+        if !gone.is_empty() {
+            cases.push(gone);
+        }
+
+        let losses = cases.iter().map(|case| with_live_chaos(self.database, case, inventory));
+        losses.max_by_key(Vec::len).unwrap_or_default()
+    }
+
+    pub(crate) fn is_rollout(&self) -> bool {
+        matches!(self.manner, Manner::Rollout { .. })
     }
 
     /// Returns the database without the members of [`Self::worst_case`], with the quorum that it then needs.
@@ -85,8 +125,9 @@ impl Departure {
             return outlook.without_quorum();
         }
 
+        let leaves_when_stopped = |member: &PodId| inventory.pod(*member).leaves_when_stopped();
         let leaves_membership = self.manner == Manner::ScaleDown { leaves_membership: true }
-            || self.members.iter().all(|member| inventory.pod(*member).leaves_when_stopped());
+            || (!self.members.is_empty() && self.members.iter().all(leaves_when_stopped));
         // Only a standby with every commit is promoted, whatever becomes of the membership.
         let needs_successor = outlook.lost_primary().is_some() && database.waits_for_standbys();
         if leaves_membership && !needs_successor {

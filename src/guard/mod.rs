@@ -4,6 +4,7 @@ pub mod blast;
 pub(crate) mod members;
 pub mod policy;
 pub mod judge;
+pub(crate) mod case;
 pub(crate) mod deletion;
 pub(crate) mod update;
 pub mod ledger;

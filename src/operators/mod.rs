@@ -46,6 +46,9 @@ register! {
 /// Their fields whose values firebreak may write out.
 pub(crate) const FIELDS: &str = include_str!("fields.yaml");
 
+/// What an update may change in their resources.
+pub(crate) const UPDATE_TABLES: &str = include_str!("updates.yaml");
+
 /// Returns the kinds of all operators and backup tools that the inventory is built from.
 pub(crate) fn kinds() -> impl Iterator<Item = &'static OperatorKind> {
     let of_operators = DatabaseOperator::by_group().flat_map(|operator| operator.kinds);

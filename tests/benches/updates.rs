@@ -96,6 +96,20 @@ fn upgrade(names: [&str; 3]) -> Request {
     Request { operation: Operation::Update, old_object: Some(owner(names, "team-0", 1)), ..created }
 }
 
+fn scale_down() -> Request {
+    let mut smaller = owner(ETCD, "team-0", 1).value().clone();
+    smaller["spec"]["replicas"] = 2.into();
+    Request { object: Object::new(smaller).ok(), ..upgrade(ETCD) }
+}
+
+fn eviction() -> Request {
+    let eviction = object(["policy/v1", "Eviction", "etcd-2"], "team-0", json!({}));
+    Request {
+        subresource: "eviction".to_owned(),
+        ..Request::create(eviction, User::named("engineer"))
+    }
+}
+
 fn median_microseconds(verdict: impl Fn() -> Verdict) -> f64 {
     let mut times = [(); SAMPLES].map(|()| {
         let started = Instant::now();
@@ -119,7 +133,15 @@ fn main() {
     println!("a verdict on chaos: {chaos:.1} µs");
     let spec = json!({"instances": 3, "imageName": "postgresql:16.1", "logLevel": "warning"});
     let reconfigured = object(CLUSTER, "team-0", json!({"spec": spec}));
+    let grown = object(
+        CLUSTER,
+        "team-0",
+        json!({"spec": {"instances": 4, "imageName": "postgresql:16.1"}}),
+    );
     for (what, request) in [
+        ("another member for a Cluster", Request { object: Some(grown), ..upgrade(CLUSTER) }),
+        ("a scale-down of an etcd StatefulSet", scale_down()),
+        ("an eviction of a member of etcd", eviction()),
         ("a minor upgrade of a Deployment that is no database", upgrade(WEB)),
         ("a minor upgrade of an etcd StatefulSet", upgrade(ETCD)),
         ("a minor upgrade of a Cluster", upgrade(CLUSTER)),

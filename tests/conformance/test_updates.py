@@ -22,6 +22,8 @@ WRITER = """
 until psql -qc 'CREATE TABLE IF NOT EXISTS writes (at timestamptz)'; do sleep 1; done 2>/dev/null
 while sleep 0.5; do psql -qc 'INSERT INTO writes VALUES (now())' 2>/dev/null && date +%s; done
 """
+# CloudNativePG's own webhook says this of every Cluster with asynchronous standbys.
+OPERATOR_WARNING = "Warning: This cluster has no synchronous replication configured."
 
 
 def resource(instances: int) -> Object:
@@ -58,7 +60,8 @@ class Database:
 
     def silently(self, *arguments: str, stdin: Object | None = None) -> None:
         result = self.send(*arguments, stdin=stdin)
-        assert (result.returncode, result.stderr) == (0, ""), arguments
+        warnings = [line for line in result.stderr.splitlines() if not line.startswith(OPERATOR_WARNING)]
+        assert (result.returncode, warnings) == (0, []), arguments
 
     def answer(self, *arguments: str, is_admitted: bool, stdin: Object | None = None) -> str:
         result = self.send(*arguments, stdin=stdin)
@@ -120,15 +123,58 @@ def test_ordinary_updates_pass_without_a_word(database: Database) -> None:
         ["label", RESOURCE, "team=payments"],
         patch(postgresql={"parameters": {"work_mem": "8MB"}}),
         patch(postgresql={"pg_hba": ["host all all 10.0.0.0/8 scram-sha-256"]}),
-        patch(logLevel="warning"),
-        patch(resources={"requests": {"cpu": "20m"}}),
-        patch(affinity={"nodeSelector": {"kubernetes.io/os": "linux"}}),
         patch(primaryUpdateMethod="switchover"),
-        patch(instances=2),
+        patch(
+            logLevel="warning",
+            resources={"requests": {"cpu": "20m"}},
+            affinity={"nodeSelector": {"kubernetes.io/os": "linux"}},
+        ),
     ):
         database.silently(*arguments)
+        # An update that meets the restart of an earlier one gets a warning.
+        database.settle(3)
+
+    database.silently(*patch(instances=2))
     database.settle(2)
     database.wait_for_writes()
+
+
+def test_each_update_that_stops_the_writes_is_announced(database: Database) -> None:
+    source = {"name": "other", "connectionParameters": {"host": "other"}}
+    outside = {"method": "first", "number": 1, "maxStandbyNamesFromCluster": 0, "standbyNamesPre": ["absent"]}
+
+    for update, undo, warning in (
+        (
+            patch(postgresql={"parameters": {"default_transaction_read_only": "on"}}),
+            patch(postgresql={"parameters": {"default_transaction_read_only": None}}),
+            "read-only",
+        ),
+        (patch(postgresql={"pg_hba": ["host app app all reject"]}), patch(postgresql={"pg_hba": None}), "pg_hba"),
+        (patch(postgresql={"synchronous": outside}), patch(postgresql={"synchronous": None}), "is no member"),
+        (
+            patch(replica={"enabled": True, "source": "other"}, externalClusters=[source]),
+            patch(replica={"enabled": False}),
+            "every write fails",
+        ),
+    ):
+        assert warning in database.answer(*update, is_admitted=True)
+        until("writes to stop", lambda: database.seconds_without_writes() > 6, timeout=120)
+        database.answer(*undo, is_admitted=True)
+        database.wait_for_writes()
+        database.settle(2)
+
+
+def test_required_anti_affinity_on_one_node_leaves_a_member_pending(database: Database) -> None:
+    update = patch(affinity={"podAntiAffinityType": "required"})
+    database.follow(database.answer(*update, is_admitted=False), "kubectl annotate")
+    assert "anti-affinity" in database.answer(*update, is_admitted=True)
+
+    pending = ["pods", "--selector=cnpg.io/cluster=orders", "--field-selector=status.phase=Pending"]
+    until("a member to find no node", lambda: "Unschedulable" in database.send("get", *pending, "--output=json").stdout)
+    database.answer(*patch(affinity={"podAntiAffinityType": "preferred"}), is_admitted=True)
+    database.silently("annotate", RESOURCE, "firebreak.dev/confirm-update-")
+    database.send("delete", *pending)
+    database.settle(2)
 
 
 def test_what_is_plainly_meant_gets_a_warning_and_can_be_taken_back(database: Database) -> None:

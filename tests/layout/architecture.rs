@@ -116,7 +116,9 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
             "src/base/advice/tests.rs",
+            "src/base/changes.rs",
             "src/base/words.rs",
+            "src/model/inventory/database/image.rs",
             "src/model/assessment/omens.rs",
             "src/server/probes/",
             "src/server/webhook/",
@@ -573,7 +575,11 @@ fn ignored_tests_name_their_prerequisite() {
 #[test]
 fn no_file_contains_a_home_directory_path() {
     let homes = ["work", "home", "root", "Users"].map(|dir| format!("/{dir}/"));
-    assert_no_findings(&sources(""), |file| {
+    // These are the paths inside public images.
+    let mut files = sources("");
+    files.retain(|file| file.path != "profiles/images.yaml");
+
+    assert_no_findings(&files, |file| {
         let homes: Vec<&str> = homes.iter().map(String::as_str).collect();
         lines_with(file, &homes)
     });

@@ -1568,6 +1568,7 @@ webhooks:
     operations:
     - UPDATE
     resources:
+    - poolers
     - scheduledbackups
     scope: "*"
   - apiGroups:
@@ -1678,6 +1679,157 @@ webhooks:
     - deployments/scale
     scope: "*"
   - apiGroups:
+    - apps.foundationdb.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - foundationdbclusters/scale
+    scope: "*"
+  - apiGroups:
+    - apps.k8s.appscode.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - petsets/scale
+    scope: "*"
+  - apiGroups:
+    - apps.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters/scale
+    - components/scale
+    scope: "*"
+  - apiGroups:
+    - cassandra.datastax.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cassandradatacenters/scale
+    scope: "*"
+  - apiGroups:
+    - ceph.rook.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - cephclusters/scale
+    scope: "*"
+  - apiGroups:
+    - clickhouse-keeper.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhousekeeperinstallations/scale
+    scope: "*"
+  - apiGroups:
+    - clickhouse.altinity.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clickhouseinstallations/scale
+    scope: "*"
+  - apiGroups:
+    - cluster.redpanda.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redpandas/scale
+    scope: "*"
+  - apiGroups:
+    - core.pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - clusters/scale
+    - pdgroups/scale
+    - pds/scale
+    - tikvgroups/scale
+    - tikvs/scale
+    scope: "*"
+  - apiGroups:
+    - core.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - strimzipodsets/scale
+    scope: "*"
+  - apiGroups:
+    - crdb.cockroachlabs.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - crdbclusters/scale
+    - crdbnodes/scale
+    scope: "*"
+  - apiGroups:
+    - databases.spotahome.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redisfailovers/scale
+    scope: "*"
+  - apiGroups:
+    - dragonflydb.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - dragonflies/scale
+    scope: "*"
+  - apiGroups:
+    - elasticsearch.k8s.elastic.co
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - elasticsearches/scale
+    scope: "*"
+  - apiGroups:
+    - etcd-operator.cozystack.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters/scale
+    - etcdmembers/scale
+    scope: "*"
+  - apiGroups:
+    - etcd.aenix.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters/scale
+    scope: "*"
+  - apiGroups:
     - k8s.mariadb.com
     apiVersions:
     - "*"
@@ -1685,6 +1837,66 @@ webhooks:
     - UPDATE
     resources:
     - mariadbs/scale
+    scope: "*"
+  - apiGroups:
+    - k8ssandra.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - k8ssandraclusters/scale
+    scope: "*"
+  - apiGroups:
+    - kafka.strimzi.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - kafkanodepools/scale
+    - kafkas/scale
+    scope: "*"
+  - apiGroups:
+    - kubedb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mariadbs/scale
+    - mongodbs/scale
+    - mssqlservers/scale
+    - mysqls/scale
+    - postgreses/scale
+    - redises/scale
+    scope: "*"
+  - apiGroups:
+    - minio.min.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tenants/scale
+    scope: "*"
+  - apiGroups:
+    - moco.cybozu.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mysqlclusters/scale
+    scope: "*"
+  - apiGroups:
+    - mongodbcommunity.mongodb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - mongodbcommunity/scale
     scope: "*"
   - apiGroups:
     - mysql.oracle.com
@@ -1696,6 +1908,43 @@ webhooks:
     - innodbclusters/scale
     scope: "*"
   - apiGroups:
+    - opensearch.opster.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters/scale
+    scope: "*"
+  - apiGroups:
+    - opensearch.org
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - opensearchclusters/scale
+    scope: "*"
+  - apiGroups:
+    - operator.etcd.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdclusters/scale
+    scope: "*"
+  - apiGroups:
+    - operator.victoriametrics.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - vlclusters/scale
+    - vmclusters/scale
+    scope: "*"
+  - apiGroups:
     - pgv2.percona.com
     apiVersions:
     - "*"
@@ -1703,6 +1952,28 @@ webhooks:
     - UPDATE
     resources:
     - perconapgclusters/scale
+    scope: "*"
+  - apiGroups:
+    - pingcap.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - tidbclusters/scale
+    scope: "*"
+  - apiGroups:
+    - planetscale.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - etcdlockservers/scale
+    - vitesscells/scale
+    - vitessclusters/scale
+    - vitesskeyspaces/scale
+    - vitessshards/scale
     scope: "*"
   - apiGroups:
     - postgres-operator.crunchydata.com
@@ -1749,6 +2020,73 @@ webhooks:
     resources:
     - perconaxtradbclusters/scale
     scope: "*"
+  - apiGroups:
+    - rabbitmq.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - rabbitmqclusters/scale
+    scope: "*"
+  - apiGroups:
+    - redis.redis.opstreelabs.in
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - redis/scale
+    - redisclusters/scale
+    - redisreplications/scale
+    scope: "*"
+  - apiGroups:
+    - scylla.scylladb.com
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - scyllaclusters/scale
+    - scylladbdatacenters/scale
+    scope: "*"
+  - apiGroups:
+    - stackgres.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - sgclusters/scale
+    - sgshardedclusters/scale
+    scope: "*"
+  - apiGroups:
+    - valkey.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - valkeyclusters/scale
+    scope: "*"
+  - apiGroups:
+    - workloads.kubeblocks.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - instancesets/scale
+    scope: "*"
+  - apiGroups:
+    - zookeeper.pravega.io
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - zookeeperclusters/scale
+    scope: "*"
   sideEffects: NoneOnDryRun
   timeoutSeconds: 2
 - admissionReviewVersions:
@@ -1776,6 +2114,7 @@ webhooks:
     - DELETE
     resources:
     - nodes
+    - services
     scope: "*"
   - apiGroups:
     - batch
@@ -1803,6 +2142,7 @@ webhooks:
     operations:
     - DELETE
     resources:
+    - poolers
     - scheduledbackups
     scope: "*"
   sideEffects: NoneOnDryRun
@@ -1881,6 +2221,37 @@ webhooks:
     - UPDATE
     resources:
     - horizontalpodautoscalers
+    scope: "*"
+  sideEffects: NoneOnDryRun
+  timeoutSeconds: 2
+- admissionReviewVersions:
+  - v1
+  clientConfig:
+    service:
+      name: firebreak
+      namespace: firebreak
+      path: /validate
+      port: 443
+  failurePolicy: Ignore
+  matchConditions:
+  - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
+    name: not-the-cluster-itself
+  - expression: >-
+      (has(object.spec) && has(object.spec.selector)) != (has(oldObject.spec) &&
+      has(oldObject.spec.selector)) || (has(object.spec) && has(object.spec.selector)) &&
+      object.spec.selector != oldObject.spec.selector
+    name: selector-changed
+  matchPolicy: Equivalent
+  name: update.service.firebreak.dev
+  rules:
+  - apiGroups:
+    - ""
+    apiVersions:
+    - "*"
+    operations:
+    - UPDATE
+    resources:
+    - services
     scope: "*"
   sideEffects: NoneOnDryRun
   timeoutSeconds: 2

@@ -28,12 +28,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - list
@@ -499,6 +501,13 @@ rules:
   - redis.redis.opstreelabs.in
   resources:
   - redissentinels
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
   verbs:
   - list
   - watch
@@ -1175,12 +1184,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -1646,6 +1657,13 @@ rules:
   - redis.redis.opstreelabs.in
   resources:
   - redissentinels
+  verbs:
+  - get
+  - list
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
   verbs:
   - get
   - list
@@ -1729,12 +1747,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - list
@@ -2204,6 +2224,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
+  verbs:
+  - list
+  - watch
+- apiGroups:
   - snapshot.storage.k8s.io
   resources:
   - volumesnapshotclasses
@@ -2282,9 +2309,11 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - persistentvolumeclaims
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -2866,9 +2895,11 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - persistentvolumeclaims
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -3466,9 +3497,11 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - persistentvolumeclaims
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -4189,12 +4222,14 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - limitranges
   - namespaces
   - nodes
   - persistentvolumeclaims
   - persistentvolumes
   - pods
   - replicationcontrollers
+  - resourcequotas
   - services
   verbs:
   - get
@@ -4718,6 +4753,14 @@ rules:
   - redis.redis.opstreelabs.in
   resources:
   - redissentinels
+  verbs:
+  - get
+  - list
+  - watch
+- apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
   verbs:
   - get
   - list

@@ -22,7 +22,7 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::output::directory_or_format;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::watch::{ListedKind, ServedKind};
-use crate::model::inventory::{RESTORE_TEST, STORAGE_KINDS, trim_for_recording};
+use crate::model::inventory::{OPTIONAL_KINDS, RESTORE_TEST, trim_for_recording};
 use crate::model::redact::Redactor;
 
 use crate::cli::terminal::yaml_text::to_yaml;
@@ -120,8 +120,8 @@ fn require_all_kinds(
             Err(error) if served.kind == RESTORE_TEST => {
                 print_diagnostic(&format!("{error}; the snapshot has no restore tests"));
             }
-            Err(error) if STORAGE_KINDS.contains(&served.kind.as_str()) => {
-                print_diagnostic(&format!("{error}; the snapshot has no {}s", served.kind));
+            Err(error) if OPTIONAL_KINDS.contains(&served.kind.as_str()) => {
+                print_diagnostic(&format!("{error}; the snapshot has no {} objects", served.kind));
             }
             Err(error) => missing.push(error),
             Ok(objects) => parts.push((served, objects)),

@@ -27,7 +27,7 @@ use crate::cluster::k8s::client::{ClientOptions, ConfigSource, client, config, c
 use crate::cluster::k8s::retry::retrying_client;
 use crate::cluster::k8s::watch::{ListedKind, ServedKind, namespaced_client, read};
 use crate::guard::policy::{did_you_mean, nearest};
-use crate::model::inventory::{ClusterCache, RESTORE_TEST, STORAGE_KINDS};
+use crate::model::inventory::{ClusterCache, OPTIONAL_KINDS, RESTORE_TEST};
 
 /// Arguments that select a live cluster and the user to read it as.
 #[derive(Debug, Clone, Default, clap::Args)]
@@ -212,7 +212,7 @@ impl LiveClusterArgs {
                 }
                 Err(_) if kind == crate::backup::KIND && !options.with_policies => {}
                 // Without them, advice assumes that a volume may not follow its pod.
-                Err(_) if group.is_empty() && STORAGE_KINDS.contains(&kind) => {}
+                Err(_) if OPTIONAL_KINDS.contains(&kind) => {}
                 // Only one limit depends on these, and its violation gives the reason.
                 Err(reason) if (group, kind) == (GROUP, RESTORE_TEST) => {
                     state.cluster.set_list_error(group, kind, Some(reason));

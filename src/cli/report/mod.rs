@@ -251,7 +251,12 @@ pub(crate) fn build_check_result(
         assumed,
         guards: verdict.guards.clone(),
         policies: verdict.policies.clone(),
-        not_checked: verdict.gap.iter().map(ToString::to_string).collect(),
+        not_checked: verdict
+            .gap
+            .iter()
+            .map(ToString::to_string)
+            .chain(verdict.unchecked_fields.clone())
+            .collect(),
     }
 }
 

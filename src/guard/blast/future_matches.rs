@@ -4,8 +4,8 @@
 use super::draw::sorted;
 use super::radius::FaultReach;
 use crate::base::selector::LabelSelector;
-use crate::chaos::{FaultTarget, OwnerQuery, PodQuery, Scaling, Selection, Target};
-use crate::model::inventory::{EmptyWorkload, GroupId, Inventory, SelectionTime};
+use crate::chaos::{FaultTarget, Namespaces, OwnerQuery, PodQuery, Scaling, Selection, Target};
+use crate::model::inventory::{EmptyWorkload, GroupId, Inventory, PodId, SelectionTime};
 
 /// Marks a fault that matches nothing as armed and records what it could hit. An empty selection is
 /// not harmless, because matching pods may appear.
@@ -21,6 +21,7 @@ pub(super) fn arm(
     summary.armed = true;
     for target in targets {
         summary.addressable.extend(addressable(&target.selection, inventory));
+        summary.addressable.extend(with_missing_member(&target.selection, inventory));
         summary.empty.extend(empty_workloads_in_scope(&target.selection, inventory));
     }
     summary.addressable = sorted(std::mem::take(&mut summary.addressable));
@@ -58,6 +59,32 @@ fn addressable(selection: &Selection, inventory: &Inventory) -> Vec<GroupId> {
     let paused = inventory.paused_databases().iter();
     let paused = paused.filter(|(_, it)| inventory.could_match(selection, &it.group));
     found.chain(paused.map(|(id, _)| *id)).collect()
+}
+
+/// Returns the groups that lack a member which the selection names, such as `etcd-2` while that is being replaced.
+fn with_missing_member(selection: &Selection, inventory: &Inventory) -> Vec<GroupId> {
+    let mut groups = Vec::new();
+
+    for query in &selection.queries {
+        let (Namespaces::Named(namespaces), Some(names)) = (&query.namespaces, &query.names) else {
+            continue;
+        };
+        let wanted: Vec<&str> = names.iter().filter_map(|name| without_ordinal(name)).collect();
+        let is_sibling = |member: &PodId| {
+            without_ordinal(&inventory.pod(*member).name).is_some_and(|stem| wanted.contains(&stem))
+        };
+
+        for (id, group) in namespaces.iter().flat_map(|namespace| inventory.groups_in(namespace)) {
+            if group.lacks_a_member() && group.members.iter().any(is_sibling) {
+                groups.push(id);
+            }
+        }
+    }
+    groups
+}
+
+fn without_ordinal(pod_name: &str) -> Option<&str> {
+    pod_name.rsplit_once('-').map(|(stem, _)| stem)
 }
 
 /// Records the workloads without pods that a self-repeating fault would match, even if it already

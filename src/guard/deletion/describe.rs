@@ -1,34 +1,10 @@
 //! Says what a request would destroy.
 
 use super::{DataLoss, Effect};
-use crate::base::object::ObjectRef;
-use crate::base::request::Request;
 use crate::model::inventory::{ClaimState, DataVolume, Writer};
-use crate::operators::DatabaseOperator;
 
 /// Number of names in a list, after which the rest is counted.
 pub(super) const MAX_NAMED: usize = 5;
-
-/// Returns the object that a user addressed: the workload or database for its Scale, and a Namespace without
-/// the namespace that the API server gives to its requests.
-pub(crate) fn subject(request: &Request) -> ObjectRef {
-    let target = request.target.clone();
-    match target.kind.as_str() {
-        "Scale" => {
-            let resource = request.wording.resource.as_ref();
-            let (group, kind) = match resource.and_then(|own| DatabaseOperator::of(&own.group)) {
-                Some(operator) => (operator.group, operator.kind),
-                None if resource.is_some_and(|own| own.resource == "deployments") => {
-                    ("apps", "Deployment")
-                }
-                None => ("apps", "StatefulSet"),
-            };
-            ObjectRef { group: group.to_owned(), kind: kind.to_owned(), ..target }
-        }
-        "Namespace" => ObjectRef { namespace: String::new(), ..target },
-        _ => target,
-    }
-}
 
 /// Formats a size in the largest binary unit that it has, as Kubernetes writes quantities.
 #[expect(clippy::cast_precision_loss, reason = "only one decimal is shown")]

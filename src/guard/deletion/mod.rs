@@ -20,6 +20,7 @@ use jiff::Timestamp;
 
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request, User};
+use crate::guard::case::{Case, subject};
 use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::PolicySet;
 use crate::model::assessment::{Loss, WayBack};
@@ -30,7 +31,7 @@ use crate::model::inventory::{
 };
 use crate::operators::DatabaseOperator;
 pub(crate) use advice::{annotate, annotate_object, helm_rollback};
-pub(crate) use describe::{format_size, name_list, subject};
+pub(crate) use describe::{format_size, name_list};
 pub(crate) use promise::saved_file_name;
 pub(crate) use removal::orphans;
 pub(crate) use verdict::backup_gap;
@@ -257,11 +258,10 @@ fn judge_losses(
     }
 
     let isolated = policies.isolate(inventory);
-    let has_cluster = !inventory.is_from_manifests();
+    let case = Case::of_request(request, inventory, policies, now);
     let judge_by = |known: &Inventory| {
         let losses = losses(request, known);
-        let case = verdict::Case { request, inventory: known, policies, now, has_cluster };
-        (!losses.is_empty()).then(|| case.verdict(&losses))
+        (!losses.is_empty()).then(|| Case { inventory: known, ..case }.verdict_on_losses(&losses))
     };
     let Some(verdict) = judge_by(&inventory_for(request, &isolated)) else {
         return unseen::judge(request, inventory, policies);

@@ -235,9 +235,12 @@ impl<'i> Guarded<'i> {
 
     /// Returns what the deletion of one of its workloads or resources does to its data.
     fn without(self, removal: Removal<'_>) -> Option<DataLoss<'i>> {
-        if self.is_ephemeral() {
+        // The pods of such a StatefulSet go on serving. It is the only way to change its claim templates.
+        let leaves_pods = removal.orphans && removal.owner.resource() == ("apps", "StatefulSet");
+        if self.is_ephemeral() || leaves_pods {
             return None;
         }
+
         let is_whole = *removal.owner == self.data.resource;
         let event = is_whole.then_some(Loss::Resource);
         let operator = self.operator().filter(|operator| removal.owner.kind == operator.kind);

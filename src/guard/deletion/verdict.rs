@@ -10,9 +10,9 @@ use super::{DataLoss, Effect, advice, subject};
 use crate::api::policy::deletions::{DeletionsSpec, Requirement};
 use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::{format_age, format_duration};
-use crate::base::request::Request;
+use crate::guard::case::Case;
 use crate::guard::judge::{self, Decision, ImpactSummary, Pass, Verdict, controller};
-use crate::guard::policy::{Enforcement, Policy, PolicySet, Reason, Violation};
+use crate::guard::policy::{Enforcement, Policy, Reason, Violation};
 use crate::model::assessment::{Assessment, Backup, NoBackup, Scenario, age_of};
 use crate::model::inventory::Inventory;
 use crate::operators::DatabaseOperator;
@@ -94,19 +94,8 @@ pub(crate) fn backup_gap(
     })
 }
 
-/// The inputs of a verdict on a loss of data.
-#[derive(Clone, Copy)]
-pub(super) struct Case<'a> {
-    pub(super) request: &'a Request,
-    pub(super) inventory: &'a Inventory,
-    pub(super) policies: &'a PolicySet,
-    pub(super) now: Timestamp,
-    /// False if manifests stand in for the cluster. They have no backups and no recorded users.
-    pub(super) has_cluster: bool,
-}
-
 impl Case<'_> {
-    pub(super) fn verdict(self, all: &[DataLoss<'_>]) -> Verdict {
+    pub(super) fn verdict_on_losses(self, all: &[DataLoss<'_>]) -> Verdict {
         let is_operator = controller::is_operator(self.request, self.inventory, self.policies);
         let losses: Vec<&DataLoss<'_>> =
             all.iter().filter(|loss| !is_operator || self.binds_operator(loss)).collect();
@@ -170,14 +159,7 @@ impl Case<'_> {
         let mut violations = Vec::new();
         for (policy, rule) in self.policies.deletion_rules(loss.group, self.inventory) {
             if let Some(mut violation) = self.violation(loss, policy, rule, &confirmation) {
-                let subject = subject(self.request);
-                self.policies.lift_deletion(
-                    &mut violation,
-                    &subject,
-                    &self.request.user,
-                    self.inventory,
-                    self.now,
-                );
+                self.lift(&mut violation);
                 violations.push(violation);
             }
         }

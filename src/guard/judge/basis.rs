@@ -62,6 +62,13 @@ impl Pass {
     pub(crate) const NO_CHAOS: Self =
         Self::no_database("no chaos object").worded("no database, and no chaos");
 
+    /// For the update of a database of which every changed field is known to be harmless, or was judged to be.
+    pub(crate) const HARMLESS_UPDATE: Self =
+        Self::harmless(Self::NO_CHAOS.reason).worded("harmless, an update of a database");
+    /// For the update of a database that gets no warning, although some of its fields were not checked.
+    pub(crate) const UNCHECKED_UPDATE: Self =
+        Self::not_checked(Self::NO_CHAOS.reason).worded("not checked, settings of a database");
+
     /// Returns the pass of a request that can do no harm.
     #[must_use]
     pub const fn harmless(reason: &'static str) -> Self {
@@ -81,7 +88,7 @@ impl Pass {
     }
 
     /// Returns the pass for the same request, given that its object is a database or a member of one. A file does not say
-    /// whether it changes one, and of a change firebreak knows only that it has none of the harms that it looks for.
+    /// whether it changes one.
     pub(crate) const fn of_database(self) -> Self {
         Self::not_checked(self.reason).worded("not checked, the spec of a database")
     }

@@ -95,6 +95,8 @@ pub struct Verdict {
     pub policies: BTreeSet<String>,
     /// What was not checked. Only a preview has gaps, because the webhook knows the cluster.
     pub(crate) gap: Option<Gap>,
+    /// The fields that an update changes, and of which firebreak does not know what they do.
+    pub unchecked_fields: Vec<String>,
     /// What an update takes, although it may do no harm by itself.
     pub(crate) to_reserve: ToReserve,
 }
@@ -148,6 +150,7 @@ impl Verdict {
             passed: None,
             guards: BTreeSet::new(),
             gap: None,
+            unchecked_fields: Vec::new(),
             to_reserve: ToReserve::default(),
         }
     }

@@ -146,7 +146,10 @@ impl Reservation {
             return self.apply_update(inventory);
         }
 
-        inventory.mark_unhealthy(self.unseen_pod(inventory).as_slice());
+        if let Some(pod) = self.unseen_pod(inventory) {
+            inventory.mark_reserved(pod);
+        }
+
         let ObjectRef { kind, namespace, name, .. } = self.holder();
         if let Some(id) = inventory.database_with_claim(namespace, name).filter(|_| kind == CLAIM) {
             *inventory = inventory.with_claim_states(id, |volume| {

@@ -11,8 +11,8 @@ use super::reservation::{Reservation, State, ledgers_for_groups};
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::base::request::Request;
-use crate::guard::deletion;
-use crate::guard::members::{Manner, ToReserve};
+use crate::guard::case;
+use crate::guard::members::ToReserve;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{ArchiveClaim, GroupId, Inventory};
 
@@ -57,11 +57,11 @@ pub(crate) fn reserve_update(
     }
 
     // A reservation replaces one of the same name, which must happen only for a retry.
-    let subject = deletion::subject(request);
+    let subject = case::subject(request);
     let mut name = subject.name;
     let mut taken = Taken { archives: archives.clone(), ..Taken::default() };
     for departure in departures {
-        let starts_rollout = departure.manner == Manner::Rollout;
+        let starts_rollout = departure.is_rollout();
         if starts_rollout {
             taken.rollouts.push(inventory.group(departure.database).name.to_string());
         }
@@ -99,8 +99,9 @@ impl Reservation {
         let namespace = &self.holder().namespace;
 
         for member in taken.members {
-            let pod = still_running(inventory, namespace, &member.name, member.created);
-            inventory.mark_unhealthy(pod.as_slice());
+            if let Some(pod) = still_running(inventory, namespace, &member.name, member.created) {
+                inventory.mark_reserved(pod);
+            }
         }
 
         let databases = inventory.groups_in(namespace);

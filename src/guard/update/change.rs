@@ -4,9 +4,15 @@ use std::cell::OnceCell;
 
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request};
+use crate::guard::case;
 use crate::guard::deletion;
+use crate::guard::members::Departure;
 use crate::model::assessment::Assessment;
-use crate::model::inventory::{Group, GroupId, Inventory, Namespace, Owner, PodId};
+use crate::model::inventory::serves;
+use crate::model::inventory::{
+    Group, GroupId, Inventory, Namespace, Owner, Pod, PodId, UpdateTable,
+};
+use crate::operators::values_at;
 
 pub(super) struct Change<'a> {
     pub(super) request: &'a Request,
@@ -47,7 +53,7 @@ impl<'a> Change<'a> {
         {
             return None;
         }
-        let mut subject = deletion::subject(request);
+        let mut subject = case::subject(request);
         if subject.namespace.is_empty() && subject.kind != "Node" {
             "default".clone_into(&mut subject.namespace);
         }
@@ -72,7 +78,29 @@ impl<'a> Change<'a> {
         let has_template =
             |object: &Object| object.at(&["spec", "template", "spec", "containers"]).is_some();
         self.subject.group == "apps"
-            || self.subject.group != "batch" && self.old.is_some_and(has_template)
+            || self.subject.group != "batch"
+                && self.old.is_some_and(has_template)
+                && self.table().is_none()
+    }
+
+    /// Returns what is known about the fields of its custom resource.
+    pub(super) fn table(&self) -> Option<&'a UpdateTable> {
+        self.inventory.update_table(&self.subject.group, &self.subject.kind)
+    }
+
+    /// Whether a resource that owns no member belongs to a database, by a field or by a label of the database's profile.
+    fn refers_to(&self, group: &Group) -> bool {
+        let Some((table, object)) = self.table().zip(self.old.or(self.new)) else { return false };
+        if let Some(path) = &table.database {
+            let names = values_at(object.value(), path);
+            return group.api_group == table.group
+                && names.iter().any(|name| **name == group.name.as_str());
+        }
+
+        let Some(facts) = group.profile() else { return false };
+        let label = facts.profile.group_by.first().and_then(|key| object.label(key));
+        facts.profile.updates.iter().any(|listed| std::ptr::eq(listed, table))
+            && facts.name == label.unwrap_or(&self.subject.name)
     }
 
     /// Returns both versions of an object that is updated as a whole.
@@ -107,18 +135,49 @@ impl<'a> Change<'a> {
         };
         let groups = inventory.groups_in(&self.subject.namespace);
         groups
-            .filter(|(id, group)| group.database.is_some() && consists_of_subject(*id, group))
+            .filter(|(id, group)| {
+                group.database.is_some()
+                    && (consists_of_subject(*id, group) || self.refers_to(group))
+            })
             .filter_map(|(id, _)| Affected::of(id, inventory))
             .collect()
     }
 
-    /// Whether the workload in the request counts more Ready pods than the inventory has. A member that looks down
-    /// may then be back.
+    /// Whether the pod or the workload in the request shows more Ready pods than the inventory has. A member that
+    /// looks down may then be back.
     pub(super) fn is_ahead_of_inventory(&self, group: &Group) -> bool {
+        if let Some(old) = self.old.filter(|old| old.is("", "Pod")) {
+            let cached = self.inventory.find_pod(&self.subject.namespace, &self.subject.name);
+            return serves(old.value())
+                && cached.is_some_and(|pod| !self.inventory.pod(pod).is_ready());
+        }
+
         let reported = self.old.and_then(|old| old.at(&["status", "readyReplicas"])?.as_u64());
+        let Some((old, reported)) = self.old.zip(reported) else { return false };
+        if !self.is_of_workload() {
+            return false;
+        }
+
+        // The cache may still show pods that the workload has given up since.
+        let wanted = deletion::ordinals(old, 0);
+        let is_wanted = |pod: &Pod| {
+            !old.is("apps", "StatefulSet")
+                || pod.ordinal().is_some_and(|ordinal| wanted.contains(&ordinal))
+        };
         let members = self.members_of(group);
-        let ready = members.iter().filter(|member| self.inventory.pod(**member).is_ready()).count();
-        self.is_of_workload() && reported > u64::try_from(ready).ok()
+        let pods = members.iter().map(|member| self.inventory.pod(*member));
+        let ready = pods.filter(|pod| pod.is_ready() && is_wanted(pod)).count();
+
+        usize::try_from(reported).is_ok_and(|reported| reported.min(wanted.len()) > ready)
+    }
+
+    /// Names the members that go. There are none if the update only lets a rollout go on.
+    pub(super) fn names_of(&self, departure: &Departure) -> String {
+        if departure.members.is_empty() {
+            return "the next member in turn".to_owned();
+        }
+        let pods = departure.members.iter().map(|member| self.inventory.pod(*member));
+        deletion::name_list(pods.map(|pod| pod.name.as_str()))
     }
 
     /// Returns the members of a database that the object runs.

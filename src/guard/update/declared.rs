@@ -2,15 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use serde_json::Value;
-
 use super::harm::Harm;
-use super::version::{Upgrade, Version};
+use super::version::Upgrade;
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
 use crate::model::assessment::is_cache;
-use crate::model::inventory::{Inventory, Origin, Quorum, RELEASE_KINDS, by_image};
-use crate::operators::{DatabaseOperator, values_at};
+use crate::model::inventory::{
+    DataLayout, Image, Inventory, Origin, Quorum, RELEASE_KINDS, Version, by_image,
+};
 
 /// A database that an object declares. What is `None` is unknown.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -34,20 +33,10 @@ pub(crate) fn is_release(object: &Object) -> bool {
     RELEASE_KINDS.iter().any(|(group, kind)| object.is(group, kind))
 }
 
-/// Returns the field of a resource or a workload that has the version of its server, or an image with that.
-pub(super) fn version_field(object: &Object) -> Option<&Value> {
-    let spec = &object.value()["spec"];
-    let containers = spec["template"]["spec"]["containers"].as_array().into_iter().flatten();
-    let mut images = containers.map(|container| &container["image"]);
-    let of_server = images.find(|image| image.as_str().and_then(by_image).is_some());
-    let of_operators = DatabaseOperator::all().flat_map(|operator| operator.settings.versions);
-    let mut fields = of_operators.copied().chain(["/image", "/version"]);
-    let of_members = || {
-        let members =
-            values_at(object.value(), DatabaseOperator::of_resource(object)?.settings.members);
-        members.first()?.get("image")
-    };
-    of_server.or_else(|| fields.find_map(|field| spec.pointer(field))).or_else(of_members)
+/// Returns the version of a workload's server. That of a custom resource is judged with its other fields.
+fn server_version(workload: &Object) -> Option<Version> {
+    let image = DataLayout::of(workload)?.image();
+    by_image(image).and_then(|_| Image(image).version())
 }
 
 /// Returns the databases of an object, by their unit.
@@ -59,7 +48,11 @@ fn holdings(object: &Object, inventory: &Inventory) -> BTreeMap<String, Holding>
             engine: declared.engine.clone(),
             has_volume: declared.has_volume.value,
             claims: declared.claims.clone(),
-            version: declared.version.as_deref().and_then(Version::of),
+            version: if is_release(object) {
+                declared.version.as_deref().and_then(|tag| Version::of_value(&tag.into()))
+            } else {
+                None
+            },
             has_backups: declared.has_backups.value,
             size: declared.size.value,
             needs_majority: declared.needs_majority,
@@ -80,7 +73,7 @@ fn holdings(object: &Object, inventory: &Inventory) -> BTreeMap<String, Holding>
             engine: known_engine.to_owned(),
             has_volume: Some(engine.is_some()),
             claims: volumes.map(|volume| volume.claim.to_string()).collect(),
-            version: version_field(object).and_then(Version::of_value),
+            version: server_version(object),
             ..Holding::default()
         };
         holdings.insert(group.unit.to_string(), holding);

@@ -3,7 +3,7 @@
 use super::change::{Affected, Change};
 use super::harm::Harm;
 use super::{rollout, scale};
-use crate::guard::members::{Departure, Manner, with_live_chaos};
+use crate::guard::members::{Departure, Manner};
 use crate::operators::DatabaseOperator;
 
 pub(super) fn of(change: &Change<'_>) -> Vec<Departure> {
@@ -45,9 +45,11 @@ pub(super) fn harms(change: &Change<'_>, departures: &[Departure]) -> Vec<Harm> 
         let mut gone = departure.worst_case(database, change.inventory);
 
         if change.is_ahead_of_inventory(database.group) {
-            gone = with_live_chaos(id, &departure.members, change.inventory);
-            gone.extend(&departure.members);
-        } else if gone.is_empty() || database.without(&[]).outage().is_some() {
+            let mut recovered = change.inventory.clone();
+            recovered.mark_healthy(&departure.members);
+            let Some(affected) = Affected::of(id, &recovered) else { continue };
+            gone = departure.worst_case(affected.database, &recovered);
+        } else if gone.is_empty() || database.is_down_already() {
             // What is down already, or has no clients, is no worse off.
             continue;
         }

@@ -16,11 +16,15 @@ pub(crate) struct Harm {
     pub(super) way_past: WayPast,
     /// Whether `check --base` denies it, whatever the policies say.
     pub(super) always_fails_gate: bool,
+    /// The changed fields of which firebreak does not know what they do.
+    pub(super) unchecked_fields: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Weight {
-    /// The author plainly asked for it, and can take it back.
+    /// Only the server can judge it, so it is listed without a warning.
+    Setting,
+    /// The author plainly asked for it, and can take it back. Or firebreak cannot tell what it does.
     Intent,
     /// It may not happen, so it is never denied.
     Doubt(Reason),
@@ -48,7 +52,23 @@ impl Harm {
             safe_way,
             way_past: WayPast::Reason,
             always_fails_gate: false,
+            unchecked_fields: Vec::new(),
         }
+    }
+
+    pub(super) fn settings(fields: Vec<String>) -> Self {
+        Self {
+            unchecked_fields: fields,
+            ..Self::new(Weight::Setting, String::new(), Advice::default())
+        }
+    }
+
+    pub(super) fn unchecked(fields: Vec<String>, effect: impl Into<String>) -> Self {
+        Self { unchecked_fields: fields, ..Self::intent(effect) }
+    }
+
+    pub(super) fn with_safe_way(self, safe_way: impl Into<Advice>) -> Self {
+        Self { safe_way: safe_way.into(), ..self }
     }
 
     pub(super) fn intent(effect: impl Into<String>) -> Self {
@@ -80,13 +100,13 @@ impl Harm {
     pub(super) fn doubtful_if(self, is_doubtful: bool) -> Self {
         match self.weight {
             Weight::Surprise(code) if is_doubtful => Self { weight: Weight::Doubt(code), ..self },
-            Weight::Intent | Weight::Doubt(_) | Weight::Surprise(_) => self,
+            Weight::Setting | Weight::Intent | Weight::Doubt(_) | Weight::Surprise(_) => self,
         }
     }
 
     pub(super) fn code(&self) -> Option<Reason> {
         match self.weight {
-            Weight::Intent => None,
+            Weight::Setting | Weight::Intent => None,
             Weight::Doubt(code) | Weight::Surprise(code) => Some(code),
         }
     }

@@ -2,12 +2,16 @@
 //!
 //! [`harms`] applies a request to a copy of the part of the world that it changes, and compares the databases before
 //! and after: does each still serve, would its members start again, does it find its data, and do its backups go on?
-//! `verdict` weighs the answers against the policies. The webhook and the gate on commits both call the two.
+//! `fields` accounts for every changed field, so that one which none of that covers is named. `verdict` weighs the
+//! answers against the policies. The webhook and the gate on commits both call the two.
 
 mod harm;
 mod change;
 mod version;
+mod image;
 mod declared;
+mod fields;
+mod field_harms;
 mod restart;
 mod scale;
 mod rollout;
@@ -18,6 +22,8 @@ mod part;
 mod operated;
 mod resource;
 mod successor;
+mod adoption;
+mod clients;
 mod restore;
 mod support;
 mod confirmation;
@@ -29,7 +35,8 @@ use crate::base::gitops;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request};
 use crate::chaos;
-use crate::guard::judge::{Verdict, controller};
+use crate::guard::case::Case;
+use crate::guard::judge::{Pass, Verdict, controller};
 use crate::guard::members::ToReserve;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
@@ -39,7 +46,6 @@ pub(crate) use confirmation::CONFIRM_UPDATE;
 pub(crate) use declared::{declared_engine, declared_harms, is_release};
 pub(crate) use harm::Harm;
 pub(crate) use restart::RESTARTED_AT;
-pub(crate) use verdict::{Author, Case};
 pub(crate) use version::CONFIRM_VERSION;
 
 /// Returns the ways in which a request leaves databases worse off.
@@ -56,6 +62,7 @@ fn effects(change: &Change<'_>) -> (Vec<Harm>, ToReserve) {
     harms.extend(match (subject.group.as_str(), subject.kind.as_str()) {
         ("", "Node") => support::of_node(change),
         ("", "Pod") | ("policy", "Eviction") => support::of_pod(change),
+        ("", "Service") => clients::of_service(change),
         ("batch", "CronJob") => support::of_cron_job(change),
         autoscaler::KIND => autoscaler::harms(change),
         _ if change.is_of_workload() => workload::harms(change),
@@ -63,11 +70,13 @@ fn effects(change: &Change<'_>) -> (Vec<Harm>, ToReserve) {
         _ => Vec::new(),
     });
     harms.extend(successor::harm(change));
+    harms.extend(adoption::harms(change));
 
     // A stale cache lacks the newest databases, but the request itself shows a new version or another volume.
     if change.inventory.stale_for().is_some()
+        && change.is_of_workload()
         && change.databases().is_empty()
-        && let Some((old, new)) = change.versions().filter(|(_, new)| may_harm(new))
+        && let Some((old, new)) = change.versions()
     {
         harms.extend(declared_harms((old, &declared::alone(old)), (new, &declared::alone(new))));
     }
@@ -81,6 +90,7 @@ fn effects(change: &Change<'_>) -> (Vec<Harm>, ToReserve) {
 pub(crate) fn may_harm(object: &Object) -> bool {
     let group = &object.reference().group;
     group == "apps"
+        || object.is("", "Service")
         || object.is("batch", "CronJob")
         || object.is(autoscaler::KIND.0, autoscaler::KIND.1)
         || group.contains('.') && !group.ends_with(".k8s.io")
@@ -91,7 +101,7 @@ pub(crate) fn concerns(request: &Request, inventory: &Inventory) -> bool {
     Change::of(request, inventory).is_some_and(|change| !change.databases().is_empty())
 }
 
-/// Returns the verdict on a request that leaves a protected database worse off, and what any request must reserve.
+/// Returns the verdict on a request that updates a database or leaves a protected one worse off, and what any request must reserve.
 pub(crate) fn judge(
     inventory: &Inventory,
     policies: &PolicySet,
@@ -106,11 +116,16 @@ pub(crate) fn judge(
     // A repository shows neither claims nor backups, so only a request to a cluster is judged as a restore.
     harms.extend(restore::harms(&change, now));
 
-    if harms.is_empty() && to_reserve.is_empty() || is_by_controller(request, inventory, policies) {
+    let is_compared = change.versions().is_some() && !change.databases().is_empty();
+    let has_effect = !harms.is_empty() || !to_reserve.is_empty();
+    if has_effect && is_by_controller(request, inventory, policies) {
         return (None, ToReserve::default());
     }
-    let case = Case { request, inventory, policies, now, author: Author::Sender };
-    (case.verdict(&harms), to_reserve)
+
+    if harms.is_empty() && is_compared {
+        return (Some(Verdict::passed(request, Pass::HARMLESS_UPDATE)), to_reserve);
+    }
+    (Case::of_request(request, inventory, policies, now).verdict_on_harms(&harms), to_reserve)
 }
 
 /// Whether the sender carries out what was judged before, or knows more about the database than firebreak.

@@ -5,28 +5,32 @@ use std::sync::Arc;
 use serde_json::Value;
 
 use super::change::{Affected, Change};
-use super::declared::{backups_stopped, declared_harms, version_field};
+use super::declared::backups_stopped;
+use super::fields::{Field, Fields};
 use super::harm::Harm;
 use super::part::{Part, are_linked};
-use super::resource;
-use super::version::{Upgrade, Version};
 use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
 use crate::model::assessment::{Archive, Assessment, Plan, archives_of};
-use crate::model::inventory::{ArchiveClaim, Inventory};
-use crate::operators::{DataFacts, DatabaseOperator, values_at};
+use crate::model::inventory::{ArchiveClaim, Inventory, Meaning};
+use crate::operators::DatabaseOperator;
 
+/// Parts of the names of the settings that decide whether backups are taken, where to, and what a commit waits for.
+const COMPARED_SETTINGS: [&str; 4] = ["backup", "plugins", "recoveryref", "sync"];
+
+/// `versions` are those of the resource, if it is updated.
 pub(super) fn of_resource(
     change: &Change<'_>,
+    versions: Option<(&Object, &Object)>,
     operator: &DatabaseOperator,
     claims: &mut Vec<ArchiveClaim>,
 ) -> Vec<Harm> {
     let databases = change.databases();
     let part =
         |resource: &Object| Part::in_cluster(resource, &change.subject.namespace, change.inventory);
-    let Some(first) = databases.first() else {
+    if databases.is_empty() {
         // `risks` compares the archives of manifests with each other.
         let created =
             change.new.filter(|_| change.old.is_none() && !change.inventory.is_from_manifests());
@@ -35,83 +39,64 @@ pub(super) fn of_resource(
                 shared_archive(None, &part(new), operator, change.inventory, claims)
             }),
         );
-    };
-    if is_minor_upgrade(change, *first) {
-        return Vec::from_iter(resource::of_restart(change, &databases, operator.settings.members));
     }
-    let versions = match change.old.zip(change.new) {
-        Some(scales) if change.is_scale() => scaled(scales, *first, operator, change.inventory),
-        Some((old, new)) => Some((part(old), part(new))),
-        None => None,
-    };
-    let Some((before, after)) = versions else {
-        return Vec::new();
-    };
+    let Some((old, new)) = versions else { return Vec::new() };
+    let (before, after) = (part(old), part(new));
+
     let mut harms: Vec<Harm> =
         databases.iter().filter_map(|unit| of_unit(*unit, &before, &after, operator)).collect();
     // A resource that is stopped says so once, however many shards it has.
     harms.dedup_by(|one, other| one.effect == other.effect);
-    if !first.is_down() && !resource::runs_version_of(&after.resource, *first, change.inventory) {
-        harms.extend(declared_harms(
-            (&before.resource, &before.inventory),
-            (&after.resource, &after.inventory),
-        ));
-    }
-    harms.extend(of_volume(*first, &before.resource, &after.resource, operator));
     harms.extend(of_backups(&before, &after, operator));
     harms.extend(shared_archive(Some(&before), &after, operator, change.inventory, claims));
-    harms.extend(resource::of_restart(change, &databases, operator.settings.members));
     harms
-        .into_iter()
-        .map(|harm| Harm { database: harm.database.or(Some(first.id)), ..harm })
-        .collect()
 }
 
-/// Whether an update only moves to a version that reads the same data. That is the commonest one, and it leaves the same
-/// database, so there is no need to build that twice.
-fn is_minor_upgrade(change: &Change<'_>, affected: Affected<'_>) -> bool {
-    fn is_same_except(old: &Value, new: &Value, version: &Value) -> bool {
-        match (old, new) {
-            _ if std::ptr::eq(old, version) => true,
-            (Value::Object(old), Value::Object(new)) => {
-                old.len() == new.len()
-                    && old.iter().all(|(key, own)| {
-                        new.get(key).is_some_and(|new| is_same_except(own, new, version))
-                    })
-            }
-            _ => old == new,
-        }
+/// Whether an update can change what [`of_resource`] compares.
+pub(super) fn may_differ(fields: &Fields<'_>, operator: &DatabaseOperator) -> bool {
+    let is_compared = |field: &Field<'_>| match field.meaning {
+        Meaning::Harmless | Meaning::Placement | Meaning::Version | Meaning::Claim => false,
+        Meaning::Setting => field.changed.path.iter().any(|step| {
+            let name = step.text().to_lowercase();
+            COMPARED_SETTINGS.iter().any(|part| name.contains(part))
+        }),
+        Meaning::Judged
+        | Meaning::Size
+        | Meaning::Mount
+        | Meaning::DataName
+        | Meaning::Fixed
+        | Meaning::Unchecked => true,
+    };
+
+    // An operator's annotations are in the domain of its API group.
+    let domain = operator.group.split_once('.').map_or(operator.group, |(_, domain)| domain);
+    let annotations = [fields.old, fields.new]
+        .map(|resource| resource.value()["metadata"]["annotations"].as_object());
+    let mut keys = annotations.into_iter().flatten().flatten().map(|(key, _)| key.as_str());
+
+    fields.all.iter().any(is_compared)
+        || keys.any(|key| {
+            (key.contains(domain) || key.starts_with("firebreak.dev/"))
+                && fields.old.annotation(key) != fields.new.annotation(key)
+        })
+}
+
+/// Returns the resource before and after its Scale is updated.
+pub(super) fn scaled(change: &Change<'_>, operator: &DatabaseOperator) -> Option<(Object, Object)> {
+    if !change.is_scale() {
+        return None;
     }
-    let Some((old, new)) = change.versions() else { return false };
-    let Some(field) = version_field(old) else { return false };
-    let (from, to) = (Version::of_value(field), version_field(new).and_then(Version::of_value));
-    let upgrade = Upgrade { engine: affected.database.engine(), from, to, old, new };
-    old.at(&["metadata", "annotations"]) == new.at(&["metadata", "annotations"])
-        && is_same_except(&old.value()["spec"], &new.value()["spec"], field)
-        && from.zip(to).is_some_and(|(from, to)| from.major == to.major)
-        && upgrade.harm().is_none()
-}
-
-/// Applies the two versions of a Scale to the resource.
-fn scaled(
-    (old, new): (&Object, &Object),
-    affected: Affected<'_>,
-    operator: &DatabaseOperator,
-    inventory: &Inventory,
-) -> Option<(Part, Part)> {
-    let resource = inventory.definition(affected.id)?.resource.as_deref()?;
+    let resource =
+        change.inventory.definition(change.databases().first()?.id)?.resource.as_deref()?;
     let pointer = format!("/{}", operator.settings.size?.replace('.', "/"));
+
     let with_size = |scale: &Object| {
         let mut value = resource.value().clone();
         *value.pointer_mut(&pointer)? =
             Value::from(scale.value()["spec"]["replicas"].as_u64().unwrap_or(0));
-        Some(Part::in_cluster(
-            &Object::new(value).ok()?,
-            &affected.database.group.namespace,
-            inventory,
-        ))
+        Object::new(value).ok()
     };
-    with_size(old).zip(with_size(new))
+    with_size(change.old?).zip(with_size(change.new?))
 }
 
 /// Returns the harm of a new version of a store or a schedule, or of its deletion, to the databases that use it.
@@ -209,38 +194,16 @@ fn of_unit(
     Some(harm.to(affected.id))
 }
 
-fn of_volume(
-    affected: Affected<'_>,
-    old: &Object,
-    new: &Object,
-    operator: &DatabaseOperator,
-) -> Option<Harm> {
-    fn values<'o>(resource: &'o Object, paths: &[&str]) -> Vec<&'o Value> {
-        let all = paths.iter().flat_map(|path| values_at(resource.value(), path));
-        all.filter(|value| **value != false && *value != "").collect()
-    }
-    let DataFacts { ephemeral_volumes, data_paths, .. } = operator.data;
-    let what = if values(old, ephemeral_volumes).is_empty()
-        && !values(new, ephemeral_volumes).is_empty()
-    {
-        "takes the volume from"
-    } else if values(old, data_paths) != values(new, data_paths) && !affected.is_down() {
-        "moves the data directory of"
-    } else {
-        return None;
-    };
-    Some(Harm { always_fails_gate: false, ..Harm::lost_volume(what, affected.database.engine()) })
-}
-
 fn of_backups(before: &Part, after: &Part, operator: &DatabaseOperator) -> Option<Harm> {
     let (old, new) = before.units().next().zip(after.units().next())?;
     let engine = old.engine();
     // A database that is paused is meant to take none.
-    if !before.is_scheduled() || new.is_paused() {
+    if new.is_paused() {
         return None;
     }
+
     let loses_store = before.can_back_up(operator) && !after.can_back_up(operator);
-    if after.is_scheduled() && !loses_store {
+    if !before.is_scheduled() || after.is_scheduled() && !loses_store {
         let stops_archive = new.archive() == Archive::Off && old.archive() != Archive::Off;
         return stops_archive.then(|| {
             Harm::intent(format!("ends point-in-time recovery for its {engine} database"))

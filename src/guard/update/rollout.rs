@@ -10,11 +10,11 @@ use super::harm::Harm;
 use super::scale;
 use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
-use crate::guard::deletion::{self, name_list};
+use crate::guard::deletion::{self};
 use crate::guard::members::{Departure, Manner};
 use crate::guard::policy::Reason;
 use crate::model::assessment::{Outage, Outlook};
-use crate::model::inventory::PodId;
+use crate::model::inventory::{PodId, to_u32};
 use crate::operators::DatabaseOperator;
 
 /// Whether a workload replaces its pods by itself when its template changes.
@@ -66,14 +66,31 @@ pub(super) fn of_workload(change: &Change<'_>, affected: Affected<'_>) -> Option
     let ordinal = |member: &PodId| change.inventory.pod(*member).ordinal();
     let mut members = change.members_of(affected.database.group);
     members.retain(|member| ordinal(member).is_some_and(is_replaced));
+    if members.is_empty() {
+        return None;
+    }
     members.sort_by_key(|member| Reverse(ordinal(member)));
-    members.truncate(max_unavailable(new));
 
-    (!members.is_empty()).then_some(Departure {
-        database: affected.id,
-        members,
-        manner: Manner::Rollout,
-    })
+    let at_once = max_unavailable(new);
+    members.truncate(at_once);
+
+    // A pod that is missing has its turn all the same, so the rollout does not begin with a lower one.
+    if !change.is_ahead_of_inventory(affected.database.group) {
+        let end = if has_new_template { after.end } else { after.end.min(before.start) };
+        let lowest = end.saturating_sub(to_u32(at_once));
+        members.retain(|member| ordinal(member) >= Some(lowest));
+    }
+
+    if waits_for_members(change, affected) {
+        members.clear();
+    }
+
+    let manner = Manner::Rollout { is_parallel: is_parallel(new) };
+    Some(Departure { database: affected.id, members, manner })
+}
+
+fn is_parallel(workload: &Object) -> bool {
+    workload.value()["spec"]["podManagementPolicy"] == "Parallel"
 }
 
 /// Whether Kubernetes holds a rollout back until a member that is down has come back.
@@ -90,11 +107,7 @@ fn waits_for_members(change: &Change<'_>, affected: Affected<'_>) -> bool {
     let wanted = pods.filter(|pod| pod.ordinal().is_some_and(|number| ordinals.contains(&number)));
     let ready = wanted.filter(|pod| pod.is_ready()).count();
 
-    // The pod that a rollout would replace first is missing, or else the StatefulSet goes in order.
-    let lacks_last = members
-        .iter()
-        .all(|member| change.inventory.pod(*member).ordinal() != ordinals.end.checked_sub(1));
-    lacks_last || ready < ordinals.len() && new.value()["spec"]["podManagementPolicy"] != "Parallel"
+    ready < ordinals.len() && !is_parallel(new)
 }
 
 /// Returns the member whose server the kubelet restarts after the edit or the resize of its pod.
@@ -161,7 +174,7 @@ pub(super) fn harm(
     let database = affected.database;
     let group = database.group;
     let members = &departure.members;
-    let names = name_list(members.iter().map(|member| change.inventory.pod(*member).name.as_str()));
+    let names = change.names_of(departure);
 
     if departure.manner == Manner::Fence {
         // The operator promotes no standby in the place of a fenced primary.
@@ -171,9 +184,6 @@ pub(super) fn harm(
     }
 
     let outage = outlook.outage()?;
-    if departure.manner == Manner::Rollout && waits_for_members(change, affected) {
-        return None;
-    }
 
     // Waiting helps only if the database could spare these members at a better time.
     let alone = departure.outlook(database, members, change.inventory);
@@ -193,7 +203,7 @@ pub(super) fn harm(
         _ if !lacks_members => {
             format!("retry after {} has ended", scale::other_cause(database)).into()
         }
-        Manner::Rollout => advice![
+        Manner::Rollout { .. } => advice![
             "first bring back the members that are down; if this update is their repair, add ",
             Advice::edit("spec.updateStrategy", "{type: OnDelete, rollingUpdate: null}"),
             " to it, and delete their pods first"

@@ -7,7 +7,7 @@ use serde_json::Value;
 use super::change::{Affected, Change};
 use super::harm::Harm;
 use crate::base::object::Object;
-use crate::guard::deletion::{self, name_list};
+use crate::guard::deletion::{self};
 use crate::guard::members::{Departure, Manner};
 use crate::guard::policy::Reason;
 use crate::model::assessment::{Assessment, Outage, Outlook};
@@ -54,11 +54,19 @@ pub(super) fn of_workload(change: &Change<'_>, affected: Affected<'_>) -> Option
 
     // The guard on deletions speaks for the deletion of a whole database.
     let is_whole = change.inventory.data(id).is_some_and(|data| data.resource == change.owner());
-    if members.is_empty() || change.new.is_none() && is_whole {
+    if change.new.is_none() && is_whole {
+        return None;
+    }
+
+    // A rollout that waits for a pod goes on to the next one once that pod is no longer wanted.
+    let (before, after) = replicas(change);
+    let releases_rollout = after < before && database.is_rolling_out();
+    if members.is_empty() && !releases_rollout {
         return None;
     }
 
     let leaves_membership = EngineFacts(database.engine()).lists_members()
+        && !members.is_empty()
         && members
             .iter()
             .all(|member| is_dropped_from_template(change, change.inventory.pod(*member)));
@@ -105,7 +113,7 @@ pub(super) fn harm(
     let database = affected.database;
     let group = database.group;
     let gone = &departure.members;
-    let names = name_list(gone.iter().map(|member| change.inventory.pod(*member).name.as_str()));
+    let names = change.names_of(departure);
     let is_workload = change.is_of_workload();
     let is_meant = is_workload && replicas(change).1 == 0;
 

@@ -1,10 +1,12 @@
 //! Finds what databases lose with something that supports them: a node, a plugin, their operator or a backup CronJob.
 
+use serde_json::Value;
+
 use super::change::{Affected, Change};
 use super::harm::{Harm, WayPast};
 use super::scale;
 use crate::base::advice::Advice;
-use crate::base::object::Object;
+use crate::base::object::{Object, short_list};
 use crate::guard::policy::{Reason, describe_hazard, drain_command};
 use crate::model::assessment::{Assessment, CopyLoss, ephemeral_engine, is_cache};
 use crate::model::inventory::{
@@ -144,13 +146,16 @@ fn of_storage(database: Assessment<'_>, is_lost: impl Fn(&Part) -> bool) -> Opti
     })
 }
 
-/// Returns a warning for the databases of an operator whose Deployment is stopped or deleted.
+/// Returns a warning for the databases of an operator whose Deployment is stopped, deleted or upgraded.
 pub(super) fn of_operator(change: &Change<'_>) -> Vec<Harm> {
     let inventory = change.inventory;
     let (before, after) = scale::replicas(change);
-    if before == 0 || after > 0 {
+    let is_upgrade =
+        change.versions().is_some_and(|(old, new)| first_image(old) != first_image(new));
+    if before == 0 || after > 0 && !is_upgrade {
         return Vec::new();
     }
+
     let is_subject = |(_, group): &(GroupId, &Group)| group.is_resource(&change.subject);
     let Some((workload, group)) = inventory.groups_in(&change.subject.namespace).find(is_subject)
     else {
@@ -176,6 +181,14 @@ pub(super) fn of_operator(change: &Change<'_>) -> Vec<Harm> {
         dependents.extend(all_databases(inventory).filter(is_managed).map(|affected| affected.id));
     }
     let effect = match dependents.as_slice() {
+        all if after > 0 => {
+            let names: Vec<String> =
+                all.iter().map(|id| inventory.group(*id).to_string()).collect();
+            format!(
+                "upgrades an operator, which may then restart {}",
+                short_list(names.iter().map(String::as_str))
+            )
+        }
         [only] => format!(
             "stops what manages {}, so its failovers and backups may stop too",
             inventory.group(*only)
@@ -186,6 +199,10 @@ pub(super) fn of_operator(change: &Change<'_>) -> Vec<Harm> {
         ),
     };
     dependents.iter().map(|id| Harm::intent(effect.clone()).to(*id)).collect()
+}
+
+fn first_image(workload: &Object) -> Option<&Value> {
+    workload.value().pointer("/spec/template/spec/containers/0/image")
 }
 
 /// Returns a warning for each database whose only schedule is a CronJob that is suspended or deleted.

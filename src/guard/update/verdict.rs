@@ -2,40 +2,19 @@
 
 use std::borrow::Cow;
 
-use jiff::Timestamp;
-
 use super::confirmation::Confirmations;
 use super::declared::is_release;
 use super::harm::{Harm, Weight};
 use crate::base::advice::{Advice, Command, advice};
 use crate::base::gitops::{self, Deployer};
-use crate::base::request::{Operation, Request};
+use crate::base::request::Operation;
+use crate::guard::case;
+use crate::guard::case::{Author, Case};
 use crate::guard::deletion;
-use crate::guard::judge::{self, Decision, Guard, Verdict};
-use crate::guard::policy::{
-    Enforcement, PolicySet, Reason, UPDATES_LIMIT, Violation, override_command,
-};
+use crate::guard::judge::{self, Decision, Guard, Pass, Verdict};
+use crate::guard::policy::{Enforcement, Reason, UPDATES_LIMIT, Violation, override_command};
 use crate::model::inventory::{Group, GroupId, Inventory};
 use crate::operators::DatabaseOperator;
-
-/// Who asks for a change.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Author {
-    /// The sender of a request. Only the databases that a policy protects count.
-    Sender,
-    /// A commit, whose harms are reported without a policy too.
-    Commit,
-}
-
-/// The inputs of a verdict on harms.
-#[derive(Clone, Copy)]
-pub(crate) struct Case<'a> {
-    pub(crate) request: &'a Request,
-    pub(crate) inventory: &'a Inventory,
-    pub(crate) policies: &'a PolicySet,
-    pub(crate) now: Timestamp,
-    pub(crate) author: Author,
-}
 
 /// A harm, and what the policies make of it.
 struct Weighed<'h> {
@@ -58,12 +37,12 @@ impl Weighed<'_> {
 
 impl<'a> Case<'a> {
     /// Returns `None` if there is nothing to say.
-    pub(crate) fn verdict(self, harms: &[Harm]) -> Option<Verdict> {
+    pub(crate) fn verdict_on_harms(self, harms: &[Harm]) -> Option<Verdict> {
         let mut all: Vec<Weighed<'_>> = harms.iter().map(|harm| self.weigh(harm)).collect();
-        self.advise(&mut all);
+        self.add_ways_past(&mut all);
         let violations = all.iter().flat_map(|weighed| weighed.violations.clone()).collect();
         let mut verdict = Verdict {
-            subject: deletion::subject(self.request),
+            subject: case::subject(self.request),
             policies: all.iter().flat_map(|weighed| weighed.policies.clone()).collect(),
             ..Verdict::of(self.request, violations).by(Guard::Updates)
         };
@@ -80,7 +59,19 @@ impl<'a> Case<'a> {
         }
         warnings.dedup();
         verdict.warnings.extend(warnings);
-        (!verdict.violations.is_empty() || !verdict.warnings.is_empty()).then_some(verdict)
+        verdict.unchecked_fields =
+            harms.iter().flat_map(|harm| harm.unchecked_fields.clone()).collect();
+        if !verdict.violations.is_empty() || !verdict.warnings.is_empty() {
+            return Some(verdict);
+        }
+
+        let Verdict { subject, unchecked_fields, .. } = verdict;
+        let passed = Verdict {
+            subject,
+            unchecked_fields,
+            ..Verdict::passed(self.request, Pass::UNCHECKED_UPDATE)
+        };
+        (!passed.unchecked_fields.is_empty()).then_some(passed)
     }
 
     fn sentence(self, harm: &Harm) -> String {
@@ -127,6 +118,7 @@ impl<'a> Case<'a> {
         let is_confirmed =
             Confirmations { request: self.request, group, now: self.now }.cover(harm);
         match harm.weight {
+            Weight::Setting => {}
             Weight::Intent => {
                 weighed.warning =
                     is_reported.then(|| Advice::from(self.sentence(harm)).and(&harm.safe_way));
@@ -138,7 +130,7 @@ impl<'a> Case<'a> {
                     is_reported.then(|| advice!["as confirmed, ", self.sentence(harm)]);
             }
             Weight::Doubt(code) | Weight::Surprise(code) => {
-                weighed.violations = self.violations(harm, code, &rules);
+                weighed.violations = self.violations_of_harm(harm, code, &rules);
                 weighed.override_command = group.map(|group| override_command(group, false));
             }
         }
@@ -146,21 +138,14 @@ impl<'a> Case<'a> {
             weighed.violations.iter_mut().filter(|violation| !violation.policy.is_empty())
         {
             violation.group = id;
-            let subject = deletion::subject(self.request);
-            self.policies.lift_deletion(
-                violation,
-                &subject,
-                &self.request.user,
-                &inventory,
-                self.now,
-            );
+            Case { inventory: &inventory, ..self }.lift(violation);
             // The ID of a database that is only declared means nothing in the cluster.
             violation.group = harm.database;
         }
         weighed
     }
 
-    fn violations(
+    fn violations_of_harm(
         self,
         harm: &Harm,
         code: Reason,
@@ -172,7 +157,7 @@ impl<'a> Case<'a> {
                 // In Audit mode, a violation says that the policy would deny.
                 (Weight::Doubt(_), Enforcement::Audit) => continue,
                 (Weight::Doubt(_), _) => Enforcement::Warn,
-                (Weight::Intent | Weight::Surprise(_), _) => *enforcement,
+                (Weight::Setting | Weight::Intent | Weight::Surprise(_), _) => *enforcement,
             };
             violations.push(Violation {
                 policy: (*policy).to_owned(),
@@ -187,7 +172,7 @@ impl<'a> Case<'a> {
     }
 
     /// Ends the last surprise with the ways past all of them.
-    fn advise(self, all: &mut [Weighed<'_>]) {
+    fn add_ways_past(self, all: &mut [Weighed<'_>]) {
         let needs_confirmation = |weighed: &Weighed<'_>| {
             let is_open = match self.author {
                 Author::Sender => weighed.enforcement() == Some(Enforcement::Deny),
@@ -251,7 +236,7 @@ impl<'a> Case<'a> {
             return advice!["if you mean it, give this object ", in_manifest];
         }
 
-        let mut holder = deletion::subject(request);
+        let mut holder = case::subject(request);
         // A Scale has no annotations, and those of an operator's database are the ones of its resource.
         if let Some(group) = group.filter(|group| {
             request.subresource == "scale" && DatabaseOperator::of_database(group).is_some()

@@ -1,60 +1,17 @@
 //! Decides whether another version of a server can take over the data, and give it back.
 
-use serde_json::Value;
-
 use super::harm::{Harm, WayPast};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
-use crate::model::inventory::EngineFacts;
+use crate::model::inventory::{EngineFacts, SafeUpgrades, Version};
 
 /// Annotation with the major version to which a database's data is being moved on purpose.
 pub(crate) const CONFIRM_VERSION: &str = "firebreak.dev/confirm-version";
 /// Its value for a version that is left open on purpose.
 const UNPINNED: &str = "any";
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Version {
-    pub(super) major: u32,
-    minor: Option<u32>,
-    patch: Option<u32>,
-}
-
-impl Version {
-    /// Reads a version, a tag or an image.
-    pub(super) fn of(text: &str) -> Option<Self> {
-        // A registry may have a port.
-        let image = text.split('@').next()?.rsplit('/').next()?;
-        let tag = image.rsplit(':').next()?;
-        // The tag of an extension's image has its own version first, as in `2.14-pg16`.
-        let version = match tag.split_once("pg") {
-            Some((_, rest)) if rest.starts_with(char::is_numeric) => rest,
-            Some(_) | None => tag.trim_start_matches(['v', '^', '~']),
-        };
-        let number =
-            |text: &str| text.split(|letter: char| !letter.is_ascii_digit()).next()?.parse().ok();
-        let (major, rest) = version.split_at(
-            version.find(|letter: char| !letter.is_ascii_digit()).unwrap_or(version.len()),
-        );
-        let minor = rest.strip_prefix('.');
-        let after_minor = minor.map(|text| text.trim_start_matches(char::is_numeric));
-        Some(Self {
-            major: major.parse().ok()?,
-            minor: minor.and_then(number),
-            patch: after_minor.and_then(|text| number(text.strip_prefix('.')?)),
-        })
-    }
-
-    /// Whether it is this version, or one of those that it stands for.
-    pub(super) fn is_within(self, other: Self) -> bool {
-        self.major == other.major && (other.minor.is_none() || self.minor == other.minor)
-    }
-
-    pub(super) fn of_value(value: &Value) -> Option<Self> {
-        Self::of(value.to_string().trim_matches('"'))
-    }
-}
-
 /// The versions of one database in two versions of its object.
+#[derive(Clone, Copy)]
 pub(super) struct Upgrade<'a> {
     pub(super) engine: &'a str,
     pub(super) from: Option<Version>,
@@ -65,40 +22,126 @@ pub(super) struct Upgrade<'a> {
 
 impl Upgrade<'_> {
     pub(super) fn harm(&self) -> Option<Harm> {
-        let engine = EngineFacts(self.engine).base_name();
+        let engine = self.engine_name();
         let facts = EngineFacts(engine);
         if facts.has_major_versions()
             && let Some(harm) = self.of_major(engine)
         {
             return Some(Harm { always_fails_gate: true, ..harm });
         }
-        let (from, to) = self.from.zip(self.to)?;
-        // A tag without a minor version is the latest of its major one, which may be any.
-        let (from_minor, to_minor) = from.minor.zip(to.minor)?;
-        let [old, new] = [(from.major, from_minor), (to.major, to_minor)]
-            .map(|(major, minor)| format!("{major}.{minor}"));
-        if old == new {
-            return Self::of_patch(engine, from, to);
+
+        match (self.from, self.to) {
+            (from, to) if from == to => None,
+            (Some(from), Some(to))
+                if from.major == to.major && from.minor.zip(to.minor).is_none() =>
+            {
+                self.of_short_tag(from, to)
+            }
+            (Some(from), Some(to)) if from.series() == to.series() => self.of_patch(from, to),
+            (Some(from), Some(to)) if to < from => self.of_downgrade(from.series(), to.series()),
+            (Some(from), Some(to)) => self.of_upgrade(from.series(), to.series()),
+            (from, to) => Some(self.unchecked(from, to)),
         }
-        let is_risky = if to < from {
-            facts.refuses_downgrades()
-        } else {
-            from < to && facts.has_two_part_majors()
-        };
-        is_risky.then(|| moved(&format!("its {engine} database"), &old, new, to < from))
+    }
+
+    /// Returns the engine whose rules apply. That of a profile may have none.
+    fn engine_name(&self) -> &str {
+        Some(EngineFacts(self.engine).base_name())
+            .filter(|name| !name.is_empty())
+            .unwrap_or(self.engine)
+    }
+
+    fn facts(&self) -> EngineFacts<'_> {
+        EngineFacts(self.engine_name())
+    }
+
+    fn database(&self) -> String {
+        format!("its {} database", self.engine_name())
+    }
+
+    fn unchecked(&self, from: Option<Version>, to: Option<Version>) -> Harm {
+        let [from, to] = [from, to].map(|version| {
+            version.map_or("an unknown version".to_owned(), |version| format!("version {version}"))
+        });
+        let effect = format!(
+            "moves {} from {from} to {to}, a step that firebreak has not checked",
+            self.database()
+        );
+        Harm::unchecked(vec!["its version".to_owned()], effect)
+    }
+
+    /// A tag without a minor version stands for the latest one, which may be of any series.
+    fn of_short_tag(&self, from: Version, to: Version) -> Option<Harm> {
+        let facts = self.facts();
+        if facts.has_two_part_majors() {
+            let is_unpinned = to.minor.is_none();
+            let cause = if is_unpinned {
+                format!("it was pinned to {}, and {to} stands for the latest series", from.series())
+            } else {
+                format!("it pins {}, and {from} stood for the latest series", to.series())
+            };
+            return Some(Harm {
+                always_fails_gate: true,
+                ..self.of_one_version(&self.database(), &cause, is_unpinned)
+            });
+        }
+
+        let may_go_back = to.minor.is_some() && facts.refuses_downgrades();
+        (may_go_back || facts.safe_upgrades() == SafeUpgrades::Patch)
+            .then(|| self.unchecked(Some(from), Some(to)))
     }
 
     /// Most engines read the files of any patch release of the same series.
-    fn of_patch(engine: &str, from: Version, to: Version) -> Option<Harm> {
-        let oldest = Version::of(EngineFacts(engine).oldest_patch_downgrade()?)?;
-        let [old, new] = [from, to].map(|version| {
-            Some(format!("{}.{}.{}", version.major, version.minor?, version.patch?))
-        });
-        let is_refused = to < from && to < oldest && to.is_within(oldest);
-        if !is_refused {
+    fn of_patch(&self, from: Version, to: Version) -> Option<Harm> {
+        let facts = self.facts();
+        let oldest = facts.oldest_patch_downgrade().and_then(Version::parse);
+        let cannot_go_back = facts.refuses_patch_downgrades()
+            || oldest.is_some_and(|oldest| to < oldest && to.is_within(oldest));
+        if !cannot_go_back || to.patch.is_none() {
             return None;
         }
-        Some(moved(&format!("its {engine} database"), &old?, new?, true))
+
+        // A tag without a patch release stood for the latest one.
+        if from.patch.is_none() {
+            return Some(self.unchecked(Some(from), Some(to)));
+        }
+        (to < from).then(|| moved(&self.database(), &from.to_string(), to.to_string(), true))
+    }
+
+    fn of_downgrade(&self, from: Version, to: Version) -> Option<Harm> {
+        let facts = self.facts();
+        if facts.refuses_downgrades() {
+            return Some(moved(&self.database(), &from.to_string(), to.to_string(), true));
+        }
+        // Within a major version, such an engine has one format.
+        (!facts.has_major_versions()).then(|| self.unchecked(Some(from), Some(to)))
+    }
+
+    fn of_upgrade(&self, from: Version, to: Version) -> Option<Harm> {
+        let facts = self.facts();
+        let denial = || moved(&self.database(), &from.to_string(), to.to_string(), false);
+        if facts.has_two_part_majors() {
+            return Some(denial());
+        }
+        if let Some(skipped) = facts.stops().find(|stop| from < *stop && *stop < to) {
+            return Some(denial().with_safe_way(format!(
+                "go to {skipped} first, because an upgrade may not skip that"
+            )));
+        }
+        if let Some(step) = facts.before_step() {
+            let effect = format!("moves {} from version {from} to {to}", self.database());
+            return Some(
+                Harm::surprise(Reason::MajorVersionChanged, effect, format!("first {step}"))
+                    .doubtful_if(true),
+            );
+        }
+
+        let is_safe = match facts.safe_upgrades() {
+            SafeUpgrades::Any => true,
+            SafeUpgrades::Minor => from.major == to.major,
+            SafeUpgrades::Patch => facts.stops().any(|stop| stop == to),
+        };
+        (!is_safe).then(|| self.unchecked(Some(from), Some(to)))
     }
 
     /// Whether the new spec has more of these strings than the old one.
@@ -179,32 +222,5 @@ fn chart_version(release: &Object, engine: &str) -> Option<Version> {
         [&spec["chart"]["spec"], &spec["source"], &spec["sources"][0], spec].into_iter();
     let chart = charts
         .find(|chart| chart["chart"].as_str().is_some_and(|name| name.starts_with(engine)))?;
-    Version::of(chart["version"].as_str().or(chart["targetRevision"].as_str())?)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::Version;
-
-    #[test]
-    fn version_is_read_from_tags_of_all_styles() {
-        for (text, expected) in [
-            ("postgres:16.4-alpine", Some((16, Some(4)))),
-            ("registry.example.com:5000/postgres", None),
-            ("registry.example.com:5000/postgres:15@sha256:17", Some((15, None))),
-            ("timescale/timescaledb:2.14.2-pg16", Some((16, None))),
-            ("postgis/postgis:16-3.4", Some((16, None))),
-            ("quay.io/coreos/etcd:v3.5.21", Some((3, Some(5)))),
-            ("pgvector/pgvector", None),
-            ("mysql:latest", None),
-            ("^12.1.0", Some((12, Some(1)))),
-            ("", None),
-        ] {
-            assert_eq!(
-                Version::of(text).map(|version| (version.major, version.minor)),
-                expected,
-                "{text}"
-            );
-        }
-    }
+    Version::parse(chart["version"].as_str().or(chart["targetRevision"].as_str())?)
 }

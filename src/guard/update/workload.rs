@@ -1,17 +1,20 @@
 //! Finds what the change of a StatefulSet or a Deployment does to databases.
 
 use super::change::{Affected, Change};
+use super::fields::{Fields, meets_operation};
 use super::harm::Harm;
 use super::restart::Restart;
 use super::rollout::{rolled_ordinals, rolls_by_itself};
-use super::version::{Upgrade, Version};
-use super::{scale, support};
+use super::version::Upgrade;
+use super::{clients, image, scale, support};
 use crate::base::advice::{Advice, advice, command};
 use crate::base::object::Object;
+use crate::guard::deletion;
 use crate::guard::policy::Reason;
 use crate::model::assessment::{ephemeral_engine, is_cache};
 use crate::model::inventory::{
-    ClaimState, DataLayout, EngineFacts, Group, GroupId, PodId, by_image,
+    ClaimState, DataLayout, EngineFacts, Group, GroupId, Image, Meaning, PodId, UpdateTable,
+    by_image,
 };
 
 pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
@@ -19,9 +22,8 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
     let databases = change.databases();
     for affected in &databases {
         harms.extend(second_replica(change, *affected));
-        if let Some(rollout) = Rollout::of(change, *affected) {
-            harms.extend(rollout.harms().map(|harm| harm.to(affected.id)));
-        }
+        harms.extend(of_update(change, *affected).into_iter().map(|harm| harm.to(affected.id)));
+        harms.extend(orphaned_pods(change, *affected));
     }
     if databases.is_empty() {
         harms.extend(of_ephemeral(change));
@@ -29,6 +31,28 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
     }
     harms.extend(second_workload(change, &databases));
     harms
+}
+
+fn of_update<'c>(change: &Change<'c>, affected: Affected<'c>) -> Vec<Harm> {
+    let Some((old, new)) = change.versions() else {
+        // A Scale and a deletion have no fields, and take members all the same.
+        return Vec::from_iter(change.old.and_then(|_| meets_operation(affected)));
+    };
+    let mut fields = Fields::compare(old, new, UpdateTable::of_workloads());
+
+    let mut harms =
+        Rollout::of(change, affected).map(|rollout| rollout.harms(&mut fields)).unwrap_or_default();
+    harms.extend(fields.finish(Some(affected)));
+    harms
+}
+
+fn orphaned_pods(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> {
+    let is_orphaning = change.new.is_none() && deletion::orphans(change.request, change.old?);
+    let effect = format!(
+        "leaves the pods of {} running, and nothing replaces one until that is created again",
+        affected.database.group
+    );
+    is_orphaning.then(|| Harm::intent(effect).to(affected.id))
 }
 
 fn changes_template(old: &Object, new: &Object) -> bool {
@@ -56,14 +80,47 @@ impl<'r, 'c> Rollout<'r, 'c> {
         Some(Self { change, affected, members, old, new, before, after })
     }
 
-    fn harms(&self) -> impl Iterator<Item = Harm> {
+    fn harms(&self, fields: &mut Fields<'_>) -> Vec<Harm> {
         // A cache may start empty.
         let has_data = !is_cache(self.affected.database.engine());
-        let of_data = if has_data { self.of_volume().or_else(|| self.of_image()) } else { None };
-        let restarts = rolls_by_itself(self.new) && scale::replicas(self.change).1 > 0;
-        let overlap = if restarts && has_data { self.of_overlap() } else { None };
-        let of_nodes = if restarts { self.of_nodes() } else { None };
-        [of_data, overlap, of_nodes].into_iter().flatten()
+        let mut harms = Vec::new();
+
+        if !has_data {
+            fields.replace(Meaning::Mount, Meaning::Judged);
+        } else if let Some(harm) = self.of_volume() {
+            harms.push(harm);
+            fields.replace(Meaning::Mount, Meaning::Judged);
+        } else {
+            harms.extend(self.of_image());
+            if self.before.is_kept_in(self.after) || self.affected.is_down() || self.is_way_back() {
+                fields.replace(Meaning::Mount, Meaning::Setting);
+            }
+        }
+        fields.replace(
+            Meaning::Version,
+            if self.affected.is_down() { Meaning::Setting } else { Meaning::Judged },
+        );
+
+        if rolls_by_itself(self.new) && scale::replicas(self.change).1 > 0 {
+            if has_data {
+                harms.extend(self.of_overlap());
+            }
+            harms.extend(self.of_restart());
+
+            for field in fields
+                .with(Meaning::Placement)
+                .filter(|field| Restart::is_predicted(field, self.change.inventory))
+            {
+                field.meaning = Meaning::Judged;
+            }
+        }
+
+        harms.extend(clients::of_labels(self.change, self.affected));
+        harms
+    }
+
+    fn is_way_back(&self) -> bool {
+        self.before.claims().is_disjoint(&self.after.claims()) && self.returns_to_earlier_claim()
     }
 
     fn of_volume(&self) -> Option<Harm> {
@@ -88,7 +145,7 @@ impl<'r, 'c> Rollout<'r, 'c> {
         }
         // Another major version has its own directory, and is reported as what it is.
         let major =
-            |layout: DataLayout<'_>| Version::of(layout.image()).map(|version| version.major);
+            |layout: DataLayout<'_>| Image(layout.image()).version().map(|version| version.major);
         let is_upgrade =
             by_image(self.before.image()).is_some() && major(self.before) != major(self.after);
         if is_upgrade || !self.before.is_moved_in(self.after) {
@@ -118,7 +175,7 @@ impl<'r, 'c> Rollout<'r, 'c> {
                 .is_some_and(|(new, present)| new < present)
     }
 
-    fn of_image(&self) -> Option<Harm> {
+    fn of_image(&self) -> Vec<Harm> {
         let (from, to) = (self.before.image(), self.after.image());
         let inventory = self.change.inventory;
         let mut healthy =
@@ -126,39 +183,17 @@ impl<'r, 'c> Rollout<'r, 'c> {
         // A member that runs the image shows that it reads the data, as when a rollout that got stuck is undone.
         let is_proven = healthy.any(|pod| pod.server().is_some_and(|(_, image)| image == to));
         if from == to || is_proven || self.affected.is_down() || self.before.claims().is_empty() {
-            return None;
+            return Vec::new();
         }
-        // The tag of any other image is the version of something else.
-        let engine = by_image(from)?;
-        let Some(new_engine) = by_image(to) else {
-            let upgrade = Upgrade {
-                engine,
-                from: Version::of(from),
-                to: Version::of(to),
-                old: self.old,
-                new: self.new,
-            };
-            return upgrade.harm().map(|harm| harm.doubtful_if(true));
-        };
-        let [old_name, new_name] =
-            [engine, new_engine].map(|engine| EngineFacts(engine).base_name());
-        if old_name != new_name {
-            return Some(Harm::surprise(
-                Reason::MajorVersionChanged,
-                format!(
-                    "starts {new_name} on the data of its {old_name} database; it may not read that, or convert it for good"
-                ),
-                "dump the data, and load it into a new database",
-            ));
-        }
-        Upgrade {
-            engine,
-            from: Version::of(from),
-            to: Version::of(to),
+
+        let upgrade = Upgrade {
+            engine: self.affected.database.engine(),
+            from: None,
+            to: None,
             old: self.old,
             new: self.new,
-        }
-        .harm()
+        };
+        image::of_workload(upgrade, Image(from), Image(to))
     }
 
     /// A Deployment starts the new pod before it stops the old one, unless its strategy says otherwise.
@@ -203,7 +238,7 @@ impl<'r, 'c> Rollout<'r, 'c> {
         ))
     }
 
-    fn of_nodes(&self) -> Option<Harm> {
+    fn of_restart(&self) -> Option<Harm> {
         let [old, new] = [self.old, self.new].map(|workload| &workload.value()["spec"]["template"]);
         let rolled = rolled_ordinals(self.new);
         let is_replaced = |member: &PodId| {
@@ -212,7 +247,7 @@ impl<'r, 'c> Rollout<'r, 'c> {
                 || ordinal.is_none_or(|ordinal| ordinal >= rolled.start)
         };
         let replaced: Vec<PodId> = self.members.iter().copied().filter(is_replaced).collect();
-        Restart::of_templates(old, new).harm(self.affected, &replaced, self.change.inventory)
+        Restart::of_workload(old, new).harm(self.affected, &replaced, self.change.inventory)
     }
 }
 

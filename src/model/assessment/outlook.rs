@@ -132,6 +132,16 @@ impl<'a> Assessment<'a> {
     pub(crate) fn is_rolling_out(self) -> bool {
         self.database.replication.is_rolling_out
     }
+
+    /// Whether it serves no clients already. An outage that only reservations predict may never come.
+    pub(crate) fn is_down_already(self) -> bool {
+        !self.database.replication.has_reserved_member && self.without(&[]).outage().is_some()
+    }
+
+    /// Whether the member is beyond the size of its StatefulSet.
+    pub(crate) fn is_leaving(self, member: PodId) -> bool {
+        self.database.replication.leaving.contains(&member)
+    }
 }
 
 impl Outlook<'_> {
@@ -156,7 +166,7 @@ impl Outlook<'_> {
     fn stays(self, member: PodId) -> bool {
         self.database.health().is_up(member)
             && !self.gone.contains(&member)
-            && !self.database.database.replication.leaving.contains(&member)
+            && !self.database.is_leaving(member)
     }
 
     /// Counts the members that work.

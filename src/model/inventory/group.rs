@@ -198,6 +198,11 @@ impl fmt::Display for Group {
 }
 
 impl Group {
+    /// Whether it has fewer pods than it should.
+    pub(crate) fn lacks_a_member(&self) -> bool {
+        super::to_u32(self.members.len()) < self.size
+    }
+
     /// Returns the identity of its resource: API group, kind, namespace and name.
     #[must_use]
     pub fn resource(&self) -> [&str; 4] {

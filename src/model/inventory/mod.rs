@@ -61,7 +61,7 @@ pub(crate) use data::volume::{ClaimState, DataVolume};
 pub use database::families;
 pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
 pub(crate) use database::{EngineFacts, Sources, basename, by_image, chart_engine, default_ports};
-pub(crate) use database::{Family, parse_major_minor};
+pub(crate) use database::{Family, Image, SafeUpgrades, Version, parse_major_minor};
 pub(crate) use database::{FamilyKind, ROLE_LABEL, engines};
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, Quorum, Writer};
@@ -79,7 +79,8 @@ pub(crate) use objects::container_trouble::{ContainerTrouble, START_FAILURES};
 pub(crate) use objects::empty::EmptyWorkload;
 pub(crate) use objects::namespace::Namespace;
 pub(crate) use objects::node::Node;
-pub(crate) use objects::pod::{Owner, Pod, PodFacts};
+pub(crate) use objects::pod::{Owner, Pod, PodFacts, serves};
+pub(crate) use objects::pod_admission::PodAdmission;
 pub(crate) use objects::references::{Need, Purpose};
 pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
@@ -89,7 +90,7 @@ pub(crate) use objects::template::UnclaimedData;
 pub(crate) use objects::volumes::{
     FIRST_POLICY, INSPECTION_PREFIX, Keeping, VOLUME_CREATED, Volume,
 };
-pub(crate) use profile::ProfileFacts;
+pub(crate) use profile::{Meaning, ProfileFacts, Shape, UpdateRule, UpdateTable};
 pub(crate) use profile::{
     PROFILE, Profile, is_profile, profile_resources, shipped_profile_objects, shipped_profiles,
 };
@@ -107,9 +108,15 @@ use cache::store::Store;
 use cache::unlistable::UnlistableKinds;
 use chaos::active::{ActiveIndex, History};
 
-/// Kinds of the volumes and their claims. Without them, verdicts and advice assume the worst of each
-/// volume, so a command does not need the permission to list them.
-pub(crate) const STORAGE_KINDS: [&str; 2] = [cache::kinds::VOLUME.name(), CLAIM];
+/// Kinds that a command does not need the permission to list. Without volumes and claims, verdicts and advice assume
+/// the worst of each volume. Without the others, nothing shows that a namespace would refuse a pod.
+pub(crate) const OPTIONAL_KINDS: [&str; 5] = [
+    cache::kinds::VOLUME.name(),
+    CLAIM,
+    cache::kinds::LIMIT_RANGE.name(),
+    cache::kinds::QUOTA.name(),
+    cache::kinds::PRIORITY_CLASS.name(),
+];
 pub(crate) const CLAIM: &str = cache::kinds::CLAIM.name();
 
 /// Index of a pod in an inventory.

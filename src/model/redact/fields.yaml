@@ -40,6 +40,9 @@
 - kinds: [batch/CronJob, argoproj.io/CronWorkflow, chaos-mesh.org/*]
   whole: spec:schedule spec:schedules spec:timezone
 
+- kinds: [/LimitRange, /ResourceQuota]
+  keywords: hard:* used:* min:* max:* default:* defaultRequest:* scopes
+
 - kinds: [networking.k8s.io/NetworkPolicy]
   whole: spec
 

@@ -158,7 +158,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         stores: &["spec.backup.barmanObjectStore", "spec.configuration"],
         resource_names_stores: true,
         operator_writes_spec: false,
-        versions: &["/imageCatalogRef/major", "/imageName"],
         smart_shutdown: Some(SmartShutdown { field: "smartShutdownTimeout", default_seconds: 180 }),
         verify_standbys: |namespace, name| {
             advice![

@@ -78,7 +78,6 @@ pub(super) const SETTINGS: Settings = Settings {
         Promotion::Command(switchover.flag("--candidate", candidate).arg("--force"))
     },
     members: "spec.instances.*",
-    versions: &["/postgresVersion"],
     stores: &["spec.backups.pgbackrest.repos.*"],
     ..Settings::WORKLOAD
 };

@@ -15,10 +15,6 @@ pub(crate) struct DataFacts {
     pub(crate) claims: ClaimDeletion,
     /// Pattern of the names of the claims with the data of the database `{name}`, without the digits at their end.
     pub(crate) claim_names: &'static str,
-    /// Paths of the fields that give the members a volume which goes with their pods or their nodes.
-    pub(crate) ephemeral_volumes: &'static [&'static str],
-    /// Paths of the fields that say where in its volume a member keeps the data.
-    pub(crate) data_paths: &'static [&'static str],
     /// Kinds besides its resource that schedule backups.
     pub(crate) schedule_kinds: &'static [&'static str],
     /// Annotations that stop a database, its members or its reconciling.
@@ -73,8 +69,6 @@ impl DataFacts {
         // Unknown means the worst case.
         claims: ClaimDeletion::ByOperator,
         claim_names: "",
-        ephemeral_volumes: &[],
-        data_paths: &[],
         schedule_kinds: &[],
         pause_annotations: &[],
         restore: None,

@@ -41,8 +41,6 @@ pub(crate) struct Settings {
     pub(crate) resource_names_stores: bool,
     /// Whether the operator writes to the spec by itself, so that a new generation shows no edit by a user.
     pub(crate) operator_writes_spec: bool,
-    /// JSON pointers, below `spec`, to the server's version or to an image that has it.
-    pub(crate) versions: &'static [&'static str],
     pub(crate) smart_shutdown: Option<SmartShutdown>,
     /// Instruction to find out whether the standbys of a database replicate, given its namespace and its name.
     pub(crate) verify_standbys: fn(&str, &str) -> Advice,
@@ -159,7 +157,6 @@ impl Settings {
         stores: &[],
         resource_names_stores: true,
         operator_writes_spec: false,
-        versions: &[],
         smart_shutdown: None,
         verify_standbys: |_, _| "check the replication with the database's own tools".into(),
         replica_cluster: None,

@@ -49,7 +49,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     data: DataFacts {
         claims: ClaimDeletion::RetentionPolicy("/spec/storage/pvcRetentionPolicy"),
         claim_names: "storage-{name}-",
-        ephemeral_volumes: &["spec.storage.ephemeral"],
         schedule_kinds: &[MARIADB_BACKUP.name(), MARIADB_PHYSICAL_BACKUP.name()],
         overwriting_sources: &["/spec/bootstrapFrom"],
         restore: Some(RestoreResource { kind: "Restore", database: "/spec/mariaDbRef/name" }),

@@ -34,10 +34,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(restart::DELETE_CLAIMS),
         claim_names: "mongod-data-{name}-*-",
-        ephemeral_volumes: &[
-            "spec.replsets.*.volumeSpec.emptyDir",
-            "spec.replsets.*.volumeSpec.hostPath",
-        ],
         restored_with: "create a PerconaServerMongoDB with the same Secret of users, and a PerconaServerMongoDBRestore whose `spec.backupSource` names the destination and its store",
         requested_restore: super::percona::restores::requested,
         restore: Some(RestoreResource {

@@ -33,7 +33,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(&[restart::DELETE_CLAIMS]),
         claim_names: "datadir-{name}-mysql-",
-        ephemeral_volumes: &["spec.mysql.volumeSpec.emptyDir", "spec.mysql.volumeSpec.hostPath"],
         restored_with: "create a PerconaServerMySQL with the same Secret of users, and a PerconaServerMySQLRestore whose `spec.backupSource` names the destination and its store",
         requested_restore: super::percona::restores::requested,
         restore: Some(RestoreResource {

@@ -34,7 +34,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     data: DataFacts {
         claims: ClaimDeletion::Finalizers(restart::DELETE_CLAIMS),
         claim_names: "datadir-{name}-pxc-",
-        ephemeral_volumes: &["spec.pxc.volumeSpec.emptyDir", "spec.pxc.volumeSpec.hostPath"],
         restored_with: "create a PerconaXtraDBCluster with the same Secret of users, and a PerconaXtraDBClusterRestore whose `spec.backupSource` names the destination and its store",
         requested_restore: super::percona::restores::requested,
         restore: Some(RestoreResource {
@@ -61,7 +60,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         spread: SpreadSetting::TopologyKey("spec.pxc.affinity"),
         budget: BudgetSetting::Spec("spec.pxc.podDisruptionBudget"),
         members: "spec.pxc",
-        versions: &["/pxc/image"],
         ..percona::SETTINGS
     },
     resource_chart: Some(("pxc-db", "mysql")),

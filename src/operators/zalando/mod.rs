@@ -36,7 +36,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     data: DataFacts {
         claims: ClaimDeletion::ByOperator,
         claim_names: "pgdata-{name}-",
-        data_paths: &["spec.volume.subPath"],
         // By default, the operator sets no owner references.
         may_lack_owner_references: true,
         keeps_claims: members::keeps_claims,
@@ -66,7 +65,6 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         },
         switchover: super::crunchy::SETTINGS.switchover,
         separates: |_| None,
-        versions: &["/postgresql/version"],
         ..Settings::WORKLOAD
     },
     needs_grace_period: false,

@@ -10,9 +10,21 @@ use super::data_guard::{
 use super::webhooks::validating_webhook;
 use crate::cluster::k8s::resources::of_kind;
 use crate::guard::update::RESTARTED_AT;
+use crate::model::inventory::UpdateTable;
 use crate::operators::{BackupPlugin, DatabaseOperator};
 
 const TIMEOUT_SECONDS: u32 = 2;
+
+const SERVICES: Resource = ("", "services");
+
+/// Returns the resources through which clients reach an operator's database.
+fn poolers() -> Vec<Resource> {
+    let tables = UpdateTable::built_in().iter().filter(|table| table.database.is_some());
+    tables
+        .flat_map(|table| of_kind(&table.group, &table.kind))
+        .map(|row| (row.group, row.plural))
+        .collect()
+}
 
 /// Returns the resources of the operators' stores, or of their schedules.
 fn backup_settings(are_stores: bool) -> Vec<Resource> {
@@ -36,9 +48,10 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
     let mut of_profiles = databases();
     of_profiles.retain(|resource| !operated.contains(resource));
     let (stores, mut schedules) = (backup_settings(true), backup_settings(false));
-    let update = rules(&["UPDATE"], &[&of_profiles, &stores, &schedules]);
+    let poolers = poolers();
+    let update = rules(&["UPDATE"], &[&of_profiles, &stores, &schedules, &poolers]);
     schedules.retain(|resource| !backups().contains(resource));
-    let support_kinds = [("", "nodes"), ("batch", "cronjobs")];
+    let support_kinds = [("", "nodes"), SERVICES, ("batch", "cronjobs")];
 
     let mut of_operator = webhook(
         "delete.operator",
@@ -61,12 +74,12 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
         webhook("update.resource", update, &[&is_by_user, &("spec-changed", changed("spec"))]),
         webhook(
             "update.scale",
-            scale_rules(&operated),
+            scale_rules(&databases()),
             &[&is_by_user, &("may-harm", SCALE_MAY_HARM.to_owned())],
         ),
         webhook(
             "delete.support",
-            rules(&["DELETE"], &[&support_kinds, &schedules]),
+            rules(&["DELETE"], &[&support_kinds, &schedules, &poolers]),
             &[&is_by_user, &is_first],
         ),
         of_operator,
@@ -74,6 +87,11 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
             "write.autoscaler",
             rules(&["CREATE", "UPDATE"], &[&[("autoscaling", "horizontalpodautoscalers")]]),
             &[&is_by_user, &condition(MatchCondition::Changed)],
+        ),
+        webhook(
+            "update.service",
+            rules(&["UPDATE"], &[&[SERVICES]]),
+            &[&is_by_user, &("selector-changed", changed("spec.selector"))],
         ),
         webhook("resize.pod", rules(&["UPDATE"], &[&[("", "pods/resize")]]), &[&is_by_user]),
         webhook("update.annotations", rules(&["UPDATE"], &[&operated]), &[&only_annotates]),
@@ -84,8 +102,8 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
 const SCALE_MAY_HARM: &str = "request.resource.group != 'apps' || !has(object.spec) || !has(object.spec.replicas) || \
     !has(oldObject.spec) || !has(oldObject.spec.replicas) || oldObject.spec.replicas == 1";
 
-fn scale_rules(operated: &[Resource]) -> Value {
-    let mut all = rules(&["UPDATE"], &[operated, &[("apps", "deployments")]]);
+fn scale_rules(databases: &[Resource]) -> Value {
+    let mut all = rules(&["UPDATE"], &[databases, &[("apps", "deployments")]]);
     for resource in all
         .as_array_mut()
         .into_iter()

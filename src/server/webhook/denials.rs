@@ -200,7 +200,7 @@ pub(crate) fn denial_record(
 /// Returns the object that a user would look for: the Pod for an Eviction, and the `generateName`
 /// prefix for an object that has no name yet.
 fn regarding(request: &Request) -> ObjectRef {
-    let mut target = crate::guard::deletion::subject(request);
+    let mut target = crate::guard::case::subject(request);
     // The Event about a Namespace is in that namespace.
     target.namespace.clone_from(&request.target.namespace);
     if target.kind == "Eviction" {

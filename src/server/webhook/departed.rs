@@ -126,6 +126,7 @@ fn departed(record: &DatabaseRecord, claims: &[Object], inventory: &Inventory) -
         name: record.database.as_str().into(),
     };
     Departed {
+        image: None,
         labels: record
             .resource()
             .map_or(json!({}), |own| own.value()["metadata"]["labels"].clone()),

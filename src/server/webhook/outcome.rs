@@ -12,7 +12,7 @@ use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request};
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::watch::{ObjectEvent, Watch};
-use crate::guard::deletion;
+use crate::guard::case;
 
 /// Time by which the API server has stored or rejected a request. Other webhooks can take 30 seconds.
 const DECISION_TIMEOUT: Duration = Duration::from_secs(35);
@@ -56,7 +56,7 @@ impl OutcomeWatch {
         request: &Request,
         dependents: impl FnOnce() -> Vec<ObjectRef>,
     ) -> PendingOutcome {
-        let mut subject = deletion::subject(request);
+        let mut subject = case::subject(request);
         if let Some(object) = &request.object {
             // The request has no name if the API server has generated it.
             subject.name.clone_from(&object.reference().name);

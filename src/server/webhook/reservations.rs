@@ -304,6 +304,11 @@ impl Ledgers {
     /// Removes what an earlier attempt wrote, on a best-effort basis. A leftover reservation has no
     /// object, so it expires.
     async fn withdraw(&self, pending: &PendingReservation, stored: Vec<VersionedLedger>) {
+        // An earlier request for the same removal may have been admitted, and still be on its way.
+        if pending.new.is_removal() {
+            return;
+        }
+
         for ((name, _), mut versioned) in pending.ledgers.iter().zip(stored) {
             let before = versioned.ledger.reservations.len();
             versioned.ledger.withdraw(&pending.new);

@@ -156,6 +156,7 @@ fn check_impersonation(cluster: &TestCluster, world: &str) {
     assert_eq!(err.lines().count(), 1, "{err}");
     assert!(err.contains("ask for a ClusterRoleBinding to the role firebreak-viewer"), "{err}");
     let snapshot = ["snapshot", "--kubeconfig", &admin, "-o", &format!("{world}-unprivileged")];
+    let unprivileged = ["--as", "unprivileged", "--as-group", "system:authenticated"];
     let (code, out, err) = firebreak(&[&snapshot[..], &unprivileged].concat());
     assert_eq!((code, out.as_str()), (Some(2), ""));
     assert!(err.contains("nothing was written"), "{err}");

@@ -44,7 +44,7 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
         ("Permissions", "Ok"),
         ("Stops", "Ok"),
         ("Confinement", "Ok"),
-        ("Deletions", "Problem"),
+        ("Guards", "Problem"),
     ];
     let report = expect(&flags, 1, &healthy);
     assert!(report.to_string().contains("StatefulSet guarded/ledger"), "{report}");

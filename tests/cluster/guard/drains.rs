@@ -166,7 +166,7 @@ const EXEMPTED_LIMIT: &str = "
 apiVersion: firebreak.dev/v1alpha1
 kind: BlastRadiusPolicy
 metadata: {name: strict}
-spec: {limits: {minHealthy: 3}}
+spec: {limits: {minHealthy: 3}, drains: {judgeAs: Chaos}}
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: Exemption

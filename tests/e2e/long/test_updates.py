@@ -331,6 +331,69 @@ def test_postgres_is_harmed_by_each_update_that_is_denied(node: Node) -> None:
         assert missing_rows(), "two servers on one claim lost nothing"
 
 
+def test_postgres_stays_down_after_a_restart_that_its_namespace_refuses(node: Node) -> None:
+    with running(node, POSTGRES, "deployment") as (database, user):
+        restart = ["rollout", "restart", user.workload]
+        level = "pod-security.kubernetes.io/enforce"
+        limits = {"limits": [{"type": "Container", "max": {"cpu": "10m"}}]}
+        limit_range = json.dumps(manifest("v1", "LimitRange", "small", limits))
+
+        def stops_writing(update: list[str], cause: str) -> None:
+            until("firebreak to see the rule", lambda: cause in user.kubectl(*update, "--dry-run=server").stderr)
+            user.force(update, "MemberUnschedulable")
+            until("the old pod to go", lambda: not user.kubectl("get", "pods", "--selector=e2e=member").stdout)
+            assert not database.takes_writes(timeout=5)
+            assert "forbidden" in user.kubectl("get", "events", "--field-selector=reason=FailedCreate").stdout
+            user.kubectl("delete", "events", "--all")
+
+        def recovers() -> None:
+            # The ReplicaSet would otherwise wait before it tries again.
+            user.kubectl(*restart).check_returncode()
+            user.forget_confirmations()
+            user.wait_for_rollout()
+            assert database.takes_writes(timeout=60)
+
+        def annotated(value: str) -> list[str]:
+            return user.patch({"template": {"metadata": {"annotations": {"restart": value}}}})
+
+        user.kubectl("label", "namespace", POSTGRES.name, f"{level}=restricted").check_returncode()
+        stops_writing(annotated("1"), "Pod Security level restricted")
+        user.silently(["label", "namespace", POSTGRES.name, f"{level}-"])
+        recovers()
+
+        user.silently(["create", "quota", "team", "--hard=requests.cpu=1m"])
+        stops_writing(annotated("2"), "ResourceQuota team")
+        user.silently(["delete", "quota", "team"])
+        recovers()
+
+        node.kubectl("create", f"--namespace={POSTGRES.name}", "--filename=-", stdin=limit_range)
+        stops_writing(user.change_server({"resources": {"requests": {"cpu": "50m"}, "limits": {"cpu": "1"}}}), "LimitRange small")
+        user.silently(["delete", "limitrange", "small"])
+        recovers()
+
+        stops_writing(user.change_server({}, priorityClassName="missing"), "PriorityClass missing")
+
+
+def test_postgres_does_not_start_when_it_is_created_again_with_another_version(node: Node) -> None:
+    with running(node, POSTGRES, "deployment") as (database, user):
+        workload = node.get("deployment", "db", f"--namespace={POSTGRES.name}")
+        workload["metadata"] = {"name": "db", "namespace": POSTGRES.name}
+        server = workload["spec"]["template"]["spec"]["containers"][0]
+        server["image"] = "postgres:17.0"
+        server["env"].append({"name": "BINARIES", "value": "/shared/postgres/conda/bin"})
+
+        user.kubectl("annotate", user.workload, "firebreak.dev/confirm-deletion=db").check_returncode()
+        user.kubectl("delete", user.workload).check_returncode()
+        until("the old pod to go", lambda: not user.kubectl("get", "pods", "--selector=e2e=member").stdout)
+
+        create = [*node.enter, "kubectl", "create", "--filename=-"]
+        assert "MajorVersionChanged" in attempt(*create, stdin=json.dumps(workload)).stderr
+        workload["metadata"]["annotations"] = {"firebreak.dev/confirm-version": "17"}
+        run(*create, stdin=json.dumps(workload))
+        until("the server to refuse the data", lambda: "incompatible" in user.kubectl("logs", user.workload).stdout)
+        assert not database.takes_writes(timeout=5)
+
+
 def test_postgres_keeps_its_rows_through_a_major_upgrade_by_the_printed_way(node: Node) -> None:
     with running(node, POSTGRES, "deployment") as (database, user):
 

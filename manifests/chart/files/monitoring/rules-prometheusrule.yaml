@@ -497,6 +497,17 @@ spec:
             description: >-
               The API server failed to call {{ $labels.name }}, so a database may have been deleted without a record.
             runbook_url: docs/runbook/FirebreakDeletionNotJudged.md
+        - alert: FirebreakDrainHeld
+          expr: |
+            sum by (node, namespace, database, reason) (increase(firebreak_evictions_denied_total[2m])) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "firebreak has held up the drain of {{ $labels.node }} for ten minutes"
+            description: >-
+              It denies an eviction as {{ $labels.reason }}, for the sake of {{ $labels.database }}.
+            runbook_url: docs/runbook/FirebreakDrainHeld.md
         - alert: FirebreakReservationsFailing
           expr: |
             sum(increase(firebreak_reservation_failures_total[5m])) > 0

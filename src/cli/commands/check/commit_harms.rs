@@ -5,9 +5,10 @@ use super::removed_databases::Databases;
 use super::verdicts::ClusterVerdicts;
 use crate::base::request::{Operation, Request};
 use crate::cli::inputs::repository::pruning::Placed;
+use crate::guard::case::{Author, Case};
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::PolicySet;
-use crate::guard::update::{self, Author, Case, Harm};
+use crate::guard::update::{self, Harm};
 use crate::model::inventory::Inventory;
 
 pub(super) struct CommitHarms<'c> {
@@ -75,8 +76,8 @@ impl<'c> CommitHarms<'c> {
 
     fn verdict(&self, request: &Request, harms: &[Harm], inventory: &Inventory) -> Option<Verdict> {
         let by = |policies| {
-            Case { request, inventory, policies, now: self.comparison.now, author: Author::Commit }
-                .verdict(harms)
+            let case = Case::of_request(request, inventory, policies, self.comparison.now);
+            Case { author: Author::Commit, ..case }.verdict_on_harms(harms)
         };
         let verdict = by(self.policies)?;
         // A change cannot allow itself.

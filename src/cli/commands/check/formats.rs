@@ -31,7 +31,9 @@ impl CheckOutput {
         let assumed = self.has_assumed_pods;
         let chaos = self.judged.into_iter();
         let results = chaos
-            .filter(|judged| judged.verdict.passed.is_none())
+            .filter(|judged| {
+                judged.verdict.passed.is_none() || !judged.verdict.unchecked_fields.is_empty()
+            })
             .map(|judged| {
                 report::build_check_result(
                     judged.source,

@@ -256,6 +256,12 @@ impl CheckOutput {
             if judged.verdict.passed.is_none() && !(self.base.is_some() && is_valid_policy) {
                 judged.write_text(out, &self.exempt, &self.destination)?;
             }
+
+            let LocatedVerdict { source, verdict, .. } = judged;
+            if !verdict.unchecked_fields.is_empty() {
+                let fields = verdict.unchecked_fields.join(", ");
+                writeln!(out, "{}not checked in {}: {fields}", source.prefix(), verdict.subject)?;
+            }
         }
         for line in self.risks.iter().flat_map(|risks| &risks.lines) {
             writeln!(out, "{line}")?;

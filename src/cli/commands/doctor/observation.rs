@@ -86,7 +86,7 @@ impl Observation {
     /// Returns the errors of the kinds that could not be listed.
     pub(super) fn list_errors(&self) -> impl Iterator<Item = &str> {
         let needed = self.served.iter().filter(|served| {
-            !crate::model::inventory::STORAGE_KINDS.contains(&served.kind.as_str())
+            !crate::model::inventory::OPTIONAL_KINDS.contains(&served.kind.as_str())
         });
         needed.filter_map(|served| self.cluster.list_error(&served.group, &served.kind))
     }

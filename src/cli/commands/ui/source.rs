@@ -407,7 +407,7 @@ fn live_problems(
     let mut problems: Vec<_> = mirrors.iter().zip(MIRRORED).filter_map(of_mirror).collect();
     let list_errors = view.inventory.list_errors().iter();
     let needed = list_errors
-        .filter(|((_, kind), _)| !crate::model::inventory::STORAGE_KINDS.contains(&kind.as_str()));
+        .filter(|((_, kind), _)| !crate::model::inventory::OPTIONAL_KINDS.contains(&kind.as_str()));
     problems.extend(needed.map(|(_, error)| failure(error.clone())));
     problems.extend(watch.not_ready_reason().map(|reason| {
         if watch.is_synced() { failure(reason) } else { (ProblemKind::Loading, reason) }

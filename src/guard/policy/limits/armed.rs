@@ -3,7 +3,7 @@
 
 use super::database::quorum_decides;
 use super::reach::has_opted_in;
-use crate::api::policy::limits::{OptIn, OptInScope, Primary};
+use crate::api::policy::limits::{DatabaseState, OptIn, OptInScope, Primary};
 use crate::chaos::Lifetime;
 use crate::guard::policy::context::{ApplicableFault, LimitContext};
 use crate::guard::policy::remedy::LargestFault;
@@ -96,8 +96,16 @@ fn is_strict(
             || applicable.armed;
         guarded && !quorum_decides(limits, database)
     });
+    // The fault may be waiting for the member that is missing, and would then hit a database that is still recovering.
+    let must_recover = group.database.is_some()
+        && group.lacks_a_member()
+        && limits.database.as_ref().is_some_and(|limits| limits.state == DatabaseState::Healthy);
     let allows_no_pods = limits.max_pods == Some(0) || limits.max_share_percent == Some(0);
-    limits.protected || allows_no_pods || lacks_opt_in || protects_primary
+    limits.protected
+        || allows_no_pods
+        || lacks_opt_in
+        || protects_primary
+        || (applicable.armed && must_recover)
 }
 
 fn no_target_violation(context: &LimitContext<'_>) -> Violation {

@@ -177,7 +177,7 @@ impl ClusterCache {
     }
 
     /// Lets an inventory of this cache remember the databases that have left claims since `previous`.
-    pub(crate) fn remember_departed(&self, inventory: &mut Inventory, previous: &Inventory) {
+    pub fn remember_departed(&self, inventory: &mut Inventory, previous: &Inventory) {
         inventory.remember_departed(previous, &self.store);
     }
 

@@ -93,12 +93,14 @@ macro_rules! kinds {
 }
 
 kinds! {
+    LIMIT_RANGE = ("", "LimitRange"), Nothing, "shows whether a member that restarts is admitted again";
     NAMESPACE = ("", "Namespace"), Unbounded, "its labels determine which policies protect its contents";
     NODE = ("", "Node"), Unbounded, "node faults affect the pods on the node";
     VOLUME = ("", "PersistentVolume"), Nothing, "shows where a member could run, and whether its data outlives its claim";
     CLAIM = ("", "PersistentVolumeClaim"), Nothing, "shows which data a deletion destroys; the server watches it only if a policy guards deletions";
     POD = ("", "Pod"), Unbounded, "faults target pods";
     REPLICATION_CONTROLLER = ("", "ReplicationController"), Unbounded, "groups pods by workload";
+    QUOTA = ("", "ResourceQuota"), Nothing, "shows whether a member that restarts is admitted again";
     SERVICE = ("", "Service"), Unbounded, "resolves addresses to pods";
     DAEMON_SET = ("apps", "DaemonSet"), Unbounded, "groups pods by workload";
     DEPLOYMENT = ("apps", "Deployment"), Unbounded, "groups pods by workload";
@@ -123,6 +125,7 @@ kinds! {
     CLUSTER_ROLE_BINDING = ("rbac.authorization.k8s.io", "ClusterRoleBinding"), Rights, "determines the RBAC permissions of workloads";
     ROLE = ("rbac.authorization.k8s.io", "Role"), Rights, "determines the RBAC permissions of workloads";
     ROLE_BINDING = ("rbac.authorization.k8s.io", "RoleBinding"), Rights, "determines the RBAC permissions of workloads";
+    PRIORITY_CLASS = ("scheduling.k8s.io", "PriorityClass"), Nothing, "shows whether a member that restarts is admitted again";
     VOLUME_SNAPSHOT = ("snapshot.storage.k8s.io", "VolumeSnapshot"), Records, "shows when a database was backed up";
     SNAPSHOT_CLASS = ("snapshot.storage.k8s.io", "VolumeSnapshotClass"), Nothing, "shows whether a snapshot outlives its VolumeSnapshot";
 }

@@ -98,7 +98,7 @@ impl TrimmedObjects {
 
     pub(in crate::model::inventory) fn put(&mut self, object: &Object) {
         let affects_chaos =
-            !crate::model::inventory::STORAGE_KINDS.iter().any(|kind| object.is("", kind));
+            !crate::model::inventory::OPTIONAL_KINDS.contains(&object.reference().kind.as_str());
         let Some(trimmed) = trim_for_recording(object).filter(|_| affects_chaos) else {
             self.remove(object.reference());
             return;

@@ -28,6 +28,8 @@ pub(crate) struct Departed {
     pub(crate) claims: Vec<(SharedStr, Option<u64>)>,
     /// The objects whose deletion would delete its last backup.
     pub(crate) backup_holders: Vec<Owner>,
+    /// The image of its server, if a member was seen.
+    pub(crate) image: Option<String>,
 }
 
 fn to_json(labels: &Labels) -> Value {
@@ -43,7 +45,7 @@ fn has_workload(store: &Store, namespace: &str, owner: &Owner) -> bool {
 }
 
 impl Departed {
-    fn of(group: &Group, data: &DatabaseData) -> Option<Self> {
+    fn of(group: &Group, data: &DatabaseData, inventory: &Inventory) -> Option<Self> {
         let database = group.database.as_ref()?;
         let mut annotations = to_json(&group.annotations);
         annotations["firebreak.dev/database"] = json!(database.engine);
@@ -56,6 +58,10 @@ impl Departed {
             labels: to_json(&group.labels),
             annotations,
             backup_holders: Vec::new(),
+            image: group
+                .members
+                .iter()
+                .find_map(|member| Some(inventory.pod(*member).server()?.1.to_owned())),
             claims: volumes.map(|volume| (volume.claim.clone(), volume.bytes)).collect(),
         })
     }
@@ -95,7 +101,7 @@ impl Inventory {
                     && !has_workload(store, &group.namespace, &data.resource)
             };
             let data = previous.data(id).filter(has_left);
-            if let Some(departed) = data.and_then(|data| Departed::of(group, data)) {
+            if let Some(departed) = data.and_then(|data| Departed::of(group, data, previous)) {
                 all.entry(group.namespace.clone()).or_default().push(departed);
             }
         }
@@ -116,6 +122,10 @@ impl Inventory {
             !databases.is_empty()
         });
         self.departed = Arc::new(all);
+    }
+
+    pub(crate) fn departed_in(&self, namespace: &str) -> &[Departed] {
+        self.departed.get(namespace).map_or(&[], Vec::as_slice)
     }
 
     /// Returns a copy that also has these departed databases of a namespace.

@@ -226,7 +226,12 @@ impl Dependencies {
 
 /// Returns the labels of the operator without which a database does not fail over.
 fn operator_labels(group: &Group) -> Option<LabelSelector> {
-    group.database.as_ref()?.standbys.first()?;
+    // During a switchover, no member may count as a standby.
+    let database = group.database.as_ref()?;
+    if database.standbys.is_empty() && !database.replication.is_switching {
+        return None;
+    }
+
     if let Some(facts) = group.profile() {
         return facts.profile.failover_by.clone();
     }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use crate::model::inventory::basename;
+use crate::model::inventory::Image;
 use crate::model::inventory::objects::lenient::{is_set, list, text};
 
 /// Name of the volume by which a trimmed pod, which has no mounts, remembers such a directory.
@@ -13,9 +13,6 @@ pub(in crate::model::inventory) const RECORDED: &str = "firebreak-unmounted-data
 /// Parts of arguments that can move the data directory.
 const RELOCATIONS: [&str; 7] =
     ["-D", "-f", "config", "data_directory", "datadir", "dbpath", "defaults"];
-
-/// The first major version of PostgreSQL's image that declares the parent of its data as its volume.
-const POSTGRES_WITH_PARENT_VOLUME: u32 = 18;
 
 /// Returns the directory that a server writes its data to, if that is known to go with the pod.
 pub(in crate::model::inventory) fn unmounted(pod: &Value) -> Option<&str> {
@@ -70,16 +67,15 @@ pub(in crate::model::inventory) fn record(pod: &Value, trimmed: &mut Value) {
 fn data_directory(container: &Value) -> Option<(&str, &'static str)> {
     let image = text(container, "/image").trim_start_matches("docker.io/");
     let image = image.split_once("library/").map_or(image, |(_, name)| name);
-    let (name, tag) = image.split_once(':').unwrap_or((image, ""));
-    let image_volume = match name {
-        "postgres" => match tag.split(['.', '-', '@']).next()?.parse().ok()? {
-            POSTGRES_WITH_PARENT_VOLUME.. => "/var/lib/postgresql",
-            _ => "/var/lib/postgresql/data",
-        },
-        "mariadb" | "mysql" => "/var/lib/mysql",
-        "mongo" => "/data/db",
-        _ => return None,
-    };
+    let name = Image(image).path();
+    // Only the official images are known to declare a volume, and that of PostgreSQL depends on its version.
+    if !["mariadb", "mongo", "mysql", "postgres"].contains(&name)
+        || name == "postgres" && Image(image).version().is_none()
+    {
+        return None;
+    }
+    let image_volume = Image(image).volume()?;
+
     let mut arguments = list(container, "/args").iter().filter_map(Value::as_str);
     let mut mounts = list(container, "/volumeMounts").iter().map(|mount| text(mount, "/mountPath"));
     if is_set(container, "/command")
@@ -97,6 +93,10 @@ fn data_directory(container: &Value) -> Option<(&str, &'static str)> {
     Some((directory, image_volume))
 }
 
+pub(super) fn is_of_bitnami(image: &str) -> bool {
+    image.split('/').any(|part| part.starts_with("bitnami"))
+}
+
 /// Returns the directory in which an image of Bitnami keeps the data, unless something that was not read can move it.
 pub(super) fn bitnami_directory(container: &Value) -> Option<&'static str> {
     let image = text(container, "/image");
@@ -107,17 +107,11 @@ pub(super) fn bitnami_directory(container: &Value) -> Option<&'static str> {
             || name.ends_with("_EXTRA_FLAGS") && variable["value"] != ""
     };
     let mut mounts = list(container, "/volumeMounts").iter().map(|mount| text(mount, "/mountPath"));
-    if !image.split('/').any(|part| part.starts_with("bitnami"))
+    if !is_of_bitnami(image)
         || list(container, "/env").iter().any(may_move)
         || mounts.any(|path| matches!(path.rsplit_once('.'), Some((_, "conf" | "cnf"))))
     {
         return None;
     }
-    match basename(image) {
-        "mariadb" | "mariadb-galera" => Some("/bitnami/mariadb/data"),
-        "mongodb" => Some("/bitnami/mongodb/data/db"),
-        "mysql" => Some("/bitnami/mysql/data"),
-        "postgresql" | "postgresql-repmgr" => Some("/bitnami/postgresql/data"),
-        _ => None,
-    }
+    Image(image).volume()
 }

@@ -6,10 +6,10 @@ use std::path::{Path, PathBuf};
 use serde_json::Value;
 
 use super::claim::has_auxiliary_part;
-use super::directory::bitnami_directory;
+use super::directory::{bitnami_directory, is_of_bitnami};
 use crate::base::object::Object;
-use crate::model::inventory::by_image;
 use crate::model::inventory::objects::lenient::{list, text};
+use crate::model::inventory::{Image, by_image};
 
 /// Flags that set the data directory of a server.
 const DIRECTORY_FLAGS: [&str; 3] = ["--data-dir", "--datadir", "--dbpath"];
@@ -141,16 +141,14 @@ impl<'w> DataLayout<'w> {
     }
 
     /// Returns the directory of the data in the container, if its settings or its image show it.
-    fn directory(self) -> Option<&'w str> {
+    fn directory(self) -> Option<String> {
         if let Some(Setting(directory)) = self.directory_setting() {
-            return directory;
+            return directory.map(str::to_owned);
         }
-        bitnami_directory(self.server).or(match by_image(self.image())? {
-            "postgresql" => Some("/var/lib/postgresql/data"),
-            "mariadb" | "mysql" => Some("/var/lib/mysql"),
-            "mongodb" => Some("/data/db"),
-            _ => None,
-        })
+        if is_of_bitnami(self.image()) {
+            return bitnami_directory(self.server).map(str::to_owned);
+        }
+        Image(self.image()).data_directory()
     }
 
     /// Whether the setting may only have moved into a ConfigMap or a Secret, or out of one.
@@ -171,7 +169,7 @@ impl<'w> DataLayout<'w> {
 
     /// Returns where that directory is stored, if it is on a claim.
     fn place(self) -> Option<Place<'w>> {
-        let directory = Path::new(self.directory()?);
+        let directory = PathBuf::from(self.directory()?);
         let mounts = list(self.server, "/volumeMounts").iter();
         let covering = mounts.filter(|mount| directory.starts_with(text(mount, "/mountPath")));
         let mount = covering.max_by_key(|mount| text(mount, "/mountPath").len())?;
@@ -192,6 +190,40 @@ impl<'w> DataLayout<'w> {
             Some((place, Path::new(text(mount, "/mountPath"))))
         };
         list(self.server, "/volumeMounts").iter().filter_map(read).collect()
+    }
+
+    /// Whether a container of the pod template is the server.
+    pub(crate) fn is_server(self, container: &Value) -> bool {
+        container["name"] == self.server["name"]
+    }
+
+    /// Whether a container of the pod template mounts one of the server's claims.
+    pub(crate) fn shares_claim_with(self, container: &Value) -> bool {
+        let claims = self.claims();
+        let mut mounted = list(container, "/volumeMounts")
+            .iter()
+            .filter_map(|mount| self.claim_behind(text(mount, "/name")));
+        mounted.any(|claim| claims.contains(claim))
+    }
+
+    /// Whether the server of `new` is known to find everything on the claims where this one does.
+    pub(crate) fn is_kept_in(self, new: Self) -> bool {
+        if self.place().is_some() && self.claims().len() == 1 {
+            return self.place() == new.place();
+        }
+
+        // Another volume below a claim hides a part of it.
+        let (before, after) = (self.mounts(), new.mounts());
+        let hides_data = |mount: &Value| {
+            !list(self.server, "/volumeMounts").contains(mount)
+                && before
+                    .iter()
+                    .any(|(_, path)| Path::new(text(mount, "/mountPath")).starts_with(path))
+        };
+        self.directory() == new.directory()
+            && self.directory_setting().is_some() == new.directory_setting().is_some()
+            && before.iter().all(|mount| after.contains(mount))
+            && !list(new.server, "/volumeMounts").iter().any(hides_data)
     }
 
     /// Whether the server of `new` would look for its data in another place.

@@ -63,8 +63,16 @@ fn leaves_when_stopped(container: &Value) -> bool {
 }
 
 fn data_variable(container: &Value) -> Option<&str> {
-    let mut names = list(container, "/env").iter().map(|variable| text(variable, "/name"));
-    names.find(|name| engine::by_variable(name).is_some())
+    let shows_server = |variable: &&Value| {
+        let Some(engine) = engine::by_variable(text(variable, "/name")) else { return false };
+        let Some(directory) = engine::required_mount(engine) else { return true };
+
+        // A trimmed container has no mounts, and keeps the bare name only if it counted.
+        let is_trimmed = variable.as_object().is_some_and(|fields| fields.len() == 1);
+        is_trimmed
+            || list(container, "/volumeMounts").iter().any(|mount| mount["mountPath"] == directory)
+    };
+    Some(text(list(container, "/env").iter().find(shows_server)?, "/name"))
 }
 
 impl ContainerSummary {

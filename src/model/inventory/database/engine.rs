@@ -6,6 +6,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
+use super::Version;
 use crate::base::yaml;
 use crate::operators::DatabaseOperator;
 
@@ -70,8 +71,12 @@ pub(crate) fn engines() -> Vec<&'static str> {
 
 /// Returns the engine that a label value names.
 pub(in crate::model::inventory) fn by_name(name: &str) -> Option<&'static str> {
-    let percona = || name.starts_with("percona-").then_some("percona");
-    BY_NAME.get(name).copied().or_else(percona)
+    if let Some(engine) = BY_NAME.get(name) {
+        return Some(engine);
+    }
+    let is_mysql =
+        name.starts_with("percona-") && !name.contains("postgres") && !name.contains("mongo");
+    is_mysql.then_some("percona")
 }
 
 /// Returns the engine of a chart, whose name may end in a version.
@@ -171,9 +176,25 @@ pub(crate) fn default_ports(engine: &str) -> Option<(u32, Vec<u32>)> {
 /// Returns the engine whose server alone has an environment variable of this name.
 pub(super) fn by_variable(name: &str) -> Option<&'static str> {
     static ALL: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
-        entries().filter_map(|(engine, it)| Some((it["dataVariable"].as_str()?, engine))).collect()
+        let variables = entries().filter_map(|(engine, facts)| {
+            Some((facts["dataVariable"].as_str().or(facts["passwordVariable"].as_str())?, engine))
+        });
+        variables.collect()
     });
     ALL.get(name).copied()
+}
+
+/// Returns the directory at which a container needs a volume, if clients have the engine's variable too.
+pub(super) fn required_mount(engine: &str) -> Option<&'static str> {
+    ENGINES[engine]["dataDirectory"].as_str()
+}
+
+/// The later versions of an engine that start on its files.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SafeUpgrades {
+    Patch,
+    Minor,
+    Any,
 }
 
 /// What an engine survives when its members or its version change.
@@ -238,6 +259,32 @@ impl EngineFacts<'_> {
 
     pub(crate) fn oldest_patch_downgrade(self) -> Option<&'static str> {
         inherited(self.0, "oldestPatchDowngrade")?.as_str()
+    }
+
+    pub(crate) fn refuses_patch_downgrades(self) -> bool {
+        self.has("noPatchDowngrade")
+    }
+
+    pub(crate) fn safe_upgrades(self) -> SafeUpgrades {
+        match inherited(self.0, "safeUpgrades").and_then(Value::as_str) {
+            Some("Any") => SafeUpgrades::Any,
+            Some("Minor") => SafeUpgrades::Minor,
+            _ if self.has_major_versions() && !self.has_two_part_majors() => SafeUpgrades::Minor,
+            _ => SafeUpgrades::Patch,
+        }
+    }
+
+    /// Returns the series that no upgrade may skip, in ascending order.
+    pub(crate) fn stops(self) -> impl Iterator<Item = Version> {
+        inherited(self.0, "stops").into_iter().flat_map(strings).filter_map(Version::parse)
+    }
+
+    pub(crate) fn before_step(self) -> Option<&'static str> {
+        inherited(self.0, "beforeStep")?.as_str()
+    }
+
+    pub(crate) fn sorts_by_library(self) -> bool {
+        self.has("sortsByLibrary")
     }
 
     /// Returns the name of the engine that it is a variant of, such as `mariadb` for `mariadb-galera`.

@@ -3,6 +3,7 @@
 
 use super::engine::EngineFacts;
 use super::release::DatabaseRelease;
+use crate::model::inventory::PodId;
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::objects::workload::Workload;
 use crate::model::inventory::{Database, GroupId, Inventory, Quorum, to_u32};
@@ -82,6 +83,17 @@ impl Database {
 }
 
 impl Inventory {
+    /// Counts a pod as down, because an admitted request is about to take it.
+    pub(crate) fn mark_reserved(&mut self, pod: PodId) {
+        self.mark_unhealthy(&[pod]);
+
+        let id = self.pod(pod).group;
+        let group = self.contents_of_mut(id).groups.get_mut(id.position());
+        if let Some(database) = group.and_then(|group| group.database.as_mut()) {
+            database.replication.has_reserved_member = true;
+        }
+    }
+
     /// Counts a database as being rolled out, before its workload shows that.
     pub(crate) fn mark_rolling_out(&mut self, id: GroupId) {
         let group = self.contents_of_mut(id).groups.get_mut(id.position());

@@ -66,6 +66,8 @@ pub(crate) struct Replication {
     pub(crate) is_switching: bool,
     /// Whether Kubernetes is replacing the members one by one.
     pub(crate) is_rolling_out: bool,
+    /// Whether a member counts as down only because an admitted request is about to take it.
+    pub(crate) has_reserved_member: bool,
     /// Whether its operator finds no member with a server, although their pods may be Ready.
     pub(crate) has_no_server: bool,
     /// The facts that link a database to its replica clusters and its source.

@@ -41,7 +41,7 @@ pub(crate) struct Declared {
     pub(crate) has_schedule: Setting<bool>,
     /// Whether its backups are usually taken only through that setting.
     pub(crate) owns_backups: bool,
-    /// The version that its values or its spec ask for.
+    /// The version that its values ask for.
     pub(crate) version: Option<String>,
     /// Whether the inventory has its assumed members, in groups of their own.
     pub(crate) has_members: bool,
@@ -151,15 +151,10 @@ impl Declaration<'_> {
             has_backups: self.flag("backups", Some(false)),
             has_schedule: self.flag("schedule", None),
             owns_backups: self.entry["ownBackups"] == true,
-            version: [
-                "/image/tag",
-                "/version/postgresql",
-                "/spec/postgres/version",
-                "/spec/version",
-            ]
-            .into_iter()
-            .find_map(|field| self.values.pointer(field))
-            .map(|version| version.as_str().map_or_else(|| version.to_string(), str::to_owned)),
+            version: ["/image/tag", "/version/postgresql"]
+                .into_iter()
+                .find_map(|field| self.values.pointer(field))
+                .map(|version| version.as_str().map_or_else(|| version.to_string(), str::to_owned)),
             has_members: false,
             regenerated_password: None,
             claims: [self.values, &self.values["primary"], &self.values["master"]]

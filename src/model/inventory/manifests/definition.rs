@@ -7,7 +7,7 @@ use crate::base::object::Object;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::text;
 use crate::model::inventory::objects::owners::{OwnerFacts, owners};
-use crate::model::inventory::{Group, GroupId, Inventory, Kind, Origin, Owner, Pod};
+use crate::model::inventory::{Group, GroupId, Inventory, Kind, Origin, Owner, Pod, PodAdmission};
 use crate::operators::{BackupPlugin, DatabaseOperator};
 
 /// Start of the annotations that accept a risk. The rest is the reason of the finding.
@@ -30,6 +30,7 @@ pub(crate) struct Definition {
     pub(crate) overlaps_pods: bool,
     /// The topology keys of the required anti-affinities in that template, which its pods may lack yet.
     pub(crate) template_keys: Vec<String>,
+    pub(crate) pod_admission: PodAdmission,
 }
 
 pub(in crate::model::inventory) fn definitions(
@@ -132,6 +133,7 @@ impl Definition {
                     workload.overlaps_pods.unwrap_or(world.origin == Origin::Manifests)
                 }),
             template_keys: binding.map(|rule| rule.topology_key.clone()).collect(),
+            pod_admission: PodAdmission::of(world, &group.namespace),
         }
     }
 }

@@ -10,6 +10,8 @@ pub(crate) mod container_trouble;
 pub(crate) mod pod;
 pub(crate) mod node;
 pub(super) mod restart;
+pub(super) mod pod_admission;
+mod pod_security;
 pub(super) mod references;
 pub(super) mod volumes;
 pub(super) mod namespace;

@@ -364,7 +364,8 @@ fn claims(pod: &Value) -> impl Iterator<Item = &str> {
     names.filter(|name| !name.is_empty())
 }
 
-fn serves(pod: &Value) -> bool {
+/// Whether a pod is Ready and not terminating.
+pub(crate) fn serves(pod: &Value) -> bool {
     text(pod, "/status/phase") == "Running"
         && condition(pod, "Ready") == Some("True")
         && !is_set(pod, "/metadata/deletionTimestamp")

@@ -137,6 +137,16 @@ impl Inventory {
             .map(|service| (service.facts.name.as_str(), service.pods.as_slice()))
     }
 
+    /// Returns the name of a Service that selects a pod, and needs one of these labels for that.
+    pub(crate) fn service_that_loses(&self, pod: PodId, lost_labels: &[&str]) -> Option<&str> {
+        let namespace = &self.pod(pod).namespace;
+        let losing = self.contents_in(namespace).services.iter().find(|service| {
+            service.pods.contains(&pod)
+                && lost_labels.iter().any(|key| service.facts.selector.contains_key(key))
+        });
+        Some(losing?.facts.name.as_str())
+    }
+
     /// Returns the pods behind the host of a URL that a pod of `namespace` uses, or `None` if the
     /// host is outside the cluster. There are none if only its name shows that it is a Service.
     pub(crate) fn backends_of_url(&self, url: &str, namespace: &str) -> Option<Vec<PodId>> {

@@ -17,11 +17,11 @@ use crate::cel::{
 use crate::model::inventory::{Labels, Node, Pod, SharedStr};
 
 /// Maximum cost of one evaluation, as for a policy rule.
-const MAX_STEPS_PER_EXPRESSION: u64 = 1_000_000;
+pub(super) const MAX_STEPS_PER_EXPRESSION: u64 = 1_000_000;
 /// Maximum cost of one profile for all of its databases, as for a policy.
 const MAX_STEPS_PER_PROFILE: u64 = 10_000_000;
 
-const fn declare(name: &'static str, kind: &'static str) -> Declaration {
+pub(super) const fn declare(name: &'static str, kind: &'static str) -> Declaration {
     Declaration { name, kind, says: "", example: "" }
 }
 

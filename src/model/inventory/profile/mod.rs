@@ -11,6 +11,8 @@ pub(super) mod groups;
 mod members;
 pub(super) mod facts;
 mod quorum;
+mod updates;
+mod update_rule;
 
 use super::cache::intern::SharedStr;
 use super::{PodId, Quorum};
@@ -22,6 +24,8 @@ pub(crate) use set::{
     PROFILE, is_profile, profile_resources, shipped_profile_objects, shipped_profiles,
 };
 pub(super) use set::{ProfileIndex, StoredProfile, is_custom_group, stored_profile};
+pub(crate) use update_rule::UpdateRule;
+pub(crate) use updates::{Meaning, Shape, UpdateTable};
 
 /// A parsed DatabaseProfile.
 #[derive(Debug, PartialEq, Default)]
@@ -61,6 +65,7 @@ pub(crate) struct Profile {
     pub(crate) failover_by: Option<LabelSelector>,
     pub(crate) data_volumes: Vec<String>,
     pub(crate) start_rule: Option<ProfileStartRule>,
+    pub(crate) updates: Vec<UpdateTable>,
 }
 
 /// A condition that distinguishes members from other pods with their labels. All parts must hold.

@@ -6,7 +6,7 @@ use super::expression::Signature;
 use super::variables::{Definition, Variables};
 use super::{
     Assumption, Expression, MemberRequirement, MemberSelector, Profile, QuorumCount, QuorumRule,
-    ResourceKind,
+    ResourceKind, UpdateTable,
 };
 use crate::api::profile::ProfileStartRule;
 use crate::base::object::{Field, Object, Unreadable};
@@ -159,8 +159,32 @@ impl Reader {
                 .map(|field| self.members(&field, false)),
             data_volumes,
             start_rule: self.start_rule(&spec.get("startRule")),
+            updates: self.updates(spec),
             ..profile
         }
+    }
+
+    fn updates(&mut self, spec: &Field<'_>) -> Vec<UpdateTable> {
+        let resource = spec.peek("resource");
+        let default_kind =
+            resource.and_then(|resource| resource["group"].as_str().zip(resource["kind"].as_str()));
+
+        let mut tables = Vec::new();
+        for item in self.take(spec.get("updates").items()) {
+            if default_kind.is_none() && !item.get("kind").is_set() {
+                self.errors.push(
+                    item.get("kind").unreadable("a kind, because the profile has no `resource`"),
+                );
+            }
+
+            let table = self.take(UpdateTable::read(&item, default_kind));
+            if self.compiles {
+                self.errors
+                    .extend(table.rules.iter().filter_map(|rule| rule.program().err().cloned()));
+            }
+            tables.push(table);
+        }
+        tables
     }
 
     fn start_rule(&mut self, field: &Field<'_>) -> Option<ProfileStartRule> {

@@ -54,6 +54,11 @@ fn run_check(dir: &str) -> BTreeMap<String, Outcome> {
 }
 
 fn cli_outcome(result: &Value) -> Outcome {
+    // Only the CLI lists the settings that no guard has judged.
+    if result["guards"].as_array().is_none_or(Vec::is_empty) && result["notChecked"].is_array() {
+        return None;
+    }
+
     let violations = result["violations"].as_array()?.iter();
     let unexempted = violations.filter(|it| it["exemptedBy"].is_null());
     let reasons: Vec<String> = unexempted.map(|it| text(&it["reason"])).collect();

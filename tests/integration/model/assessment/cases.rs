@@ -41,6 +41,11 @@ fn each_case_of_members_that_go_holds() {
     run_table("members");
 }
 
+#[test]
+fn each_case_of_an_update_holds() {
+    run_table("updates");
+}
+
 fn run_table(group: &str) {
     let table = source(&format!("tests/data/{group}/cases.tsv")).text;
     for row in table.lines().skip(1) {

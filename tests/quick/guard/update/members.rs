@@ -17,7 +17,7 @@ fn parallel() -> Value {
 }
 
 fn restart(world: &World) -> Verdict {
-    world.update("StatefulSet", "db", &pod_spec(&json!({"hostname": "restarted"})))
+    world.update("StatefulSet", "db", &pod_spec(&json!({"terminationGracePeriodSeconds": 40})))
 }
 
 #[test]
@@ -38,7 +38,7 @@ fn rollout_that_may_repair_the_database_passes() {
 
     // This is the advice of the denial.
     let by_hand = json!({"spec": {"updateStrategy": {"type": "OnDelete"}}});
-    let update = merged(pod_spec(&json!({"hostname": "repaired"})), &by_hand);
+    let update = merged(pod_spec(&json!({"terminationGracePeriodSeconds": 50})), &by_hand);
     assert_silent(&etcd(3, &parallel()).with("Pod", "db-0", &down()).update(
         "StatefulSet",
         "db",

@@ -1,8 +1,12 @@
 //! Tests of the guard on updates, and the worlds that they share.
 
+mod adoption;
 mod confirmations;
 mod creation;
+mod every_field;
+mod fields;
 mod members;
+mod namespace;
 mod operators;
 mod same_world;
 mod support;

@@ -28,7 +28,7 @@ fn cnpg() -> World {
         "pluginConfiguration": {"name": "barman-cloud.cloudnative-pg.io"}});
     let cluster = merged(
         plugin("bucket", None),
-        &json!({"spec": {"imageName": "ghcr.io/cloudnative-pg/postgresql:16.3"}}),
+        &json!({"spec": {"imageName": "ghcr.io/cloudnative-pg/postgresql:16.3", "storage": {"size": "20Gi"}}}),
     );
     guarded(World::cnpg(3).with("Cluster", "orders", &cluster))
         .and(store("bucket", "s3://backups"))
@@ -54,6 +54,15 @@ fn ordinary_updates_of_a_resource_are_silent() {
     ] {
         assert_silent(&update(&spec));
     }
+}
+
+#[test]
+fn size_that_the_operator_rejects_is_denied_for_a_scale_too() {
+    let old = example("percona-xtradb");
+    let view = declared(&old);
+
+    assert_denied(&judge(&view, &scale(&old, 3, 4)), "a size that the operator rejects");
+    assert_silent(&judge(&view, &scale(&old, 3, 5)));
 }
 
 #[test]

@@ -127,7 +127,8 @@ fn scale_apply_deletion_and_commit_of_a_workload_agree_for_every_profile() {
 #[test]
 fn scale_apply_and_commit_of_a_resource_agree_for_every_operator() {
     for (file, pointer) in OPERATORS {
-        let old = example(file);
+        // Percona's operators reject the other sizes without this.
+        let old = merged(example(file), &json!({"spec": {"allowUnsafeConfigurations": true}}));
         let view = declared(&old);
         let from = old.pointer(pointer).unwrap().as_u64().unwrap();
         assert_silent(&judge(&view, &request("UPDATE", &old, &old)));

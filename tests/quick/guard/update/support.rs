@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{assert_silent, assert_warned, down, guarded, scale, stateful_set};
+use super::{assert_silent, assert_warned, down, guarded, pod_spec, scale, stateful_set};
 use crate::guard::deletion::world::{assert_denied, by, deletion, in_shop};
 use crate::support::objects::{merged, owned_by};
 use crate::support::world::World;
@@ -45,6 +45,28 @@ fn deletion_of_a_node_counts_as_the_loss_of_its_pods_unless_a_controller_asks() 
     {
         assert_silent(&world.judge(&by(controller, deletion(&world.get("Node", "one")))));
     }
+}
+
+#[test]
+fn upgrade_of_an_operator_names_the_databases_that_it_may_restart() {
+    let version = |tag: &str| {
+        pod_spec(&json!({"containers": [{"name": "manager", "image": format!("operator:{tag}")}]}))
+    };
+    let world = with_program(guarded(World::cnpg(3)), "cloudnative-pg").with(
+        "Deployment",
+        "cloudnative-pg",
+        &version("1"),
+    );
+
+    assert_warned(
+        &world.update("Deployment", "cloudnative-pg", &version("2")),
+        "may then restart Cluster shop/orders",
+    );
+    assert_silent(&world.update(
+        "Deployment",
+        "cloudnative-pg",
+        &pod_spec(&json!({"priorityClassName": "high"})),
+    ));
 }
 
 #[test]

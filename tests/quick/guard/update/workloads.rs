@@ -95,7 +95,12 @@ fn volume_that_is_dropped_swapped_or_moved_is_denied() {
     }
     let follows = json!({"env": [{"name": "PGDATA", "value": "/data"}], "volumeMounts": [{"name": "data", "mountPath": "/data"}]});
     assert_silent(&update(changed(follows)));
-    assert_silent(&update(changed(json!({"env": [{"name": "PGDATA", "value": "$(ROOT)/data"}]}))));
+
+    let resolved_in_pod = json!({"env": [{"name": "PGDATA", "value": "$(ROOT)/data"}]});
+    assert_warned(
+        &update(changed(resolved_in_pod)),
+        "env[PGDATA], which firebreak has not checked",
+    );
 }
 
 #[test]
@@ -103,7 +108,7 @@ fn image_that_cannot_read_the_data_is_denied() {
     for (engine, from, to, expected) in [
         ("postgresql", "postgres:16.3", "postgres:17.0", Some("from version 16 to 17")),
         ("postgresql", "postgres:16.3", "postgres:latest", Some("pin the major version")),
-        ("postgresql", "postgres:16.3", "postgres:16.9-alpine", None),
+        ("postgresql", "postgres:16.3", "postgres:16.9", None),
         ("postgresql", "postgres:16.3", "postgres:16.1", None),
         ("postgresql", "postgres:16.3", "example.com:5000/postgres:16.3", None),
         ("mysql", "mysql:8.4.2", "mysql:8.0.39", Some("this is a rollback")),

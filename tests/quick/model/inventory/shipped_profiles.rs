@@ -159,7 +159,7 @@ fn shipped() -> Vec<Object> {
     let paths = entries.map(|entry| entry.unwrap().path());
     paths
         .filter(|path| {
-            !["declarations.yaml", "engines.yaml", "members.yaml"]
+            !["declarations.yaml", "engines.yaml", "images.yaml", "members.yaml", "workloads.yaml"]
                 .iter()
                 .any(|table| path.ends_with(table))
         })

@@ -164,7 +164,11 @@ async fn no_admitted_sequence_takes_the_quorum() {
                 }
 
                 *admitted.entry(action.kind()).or_default() += 1;
-                if matches!(action, Action::Evict(_)) && simulation.rng.bool() {
+
+                // No webhook can keep a rollout from going on when a member recovers while its eviction is held up.
+                // The manual names that limit.
+                let may_be_held = matches!(action, Action::Evict(ordinal) if simulation.cluster.is_ready(ordinal));
+                if may_be_held && simulation.rng.bool() {
                     let due = simulation.history.len() + simulation.rng.usize(..MAX_DELAY);
                     simulation.pending.push((due, action));
                 } else {

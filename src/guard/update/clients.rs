@@ -1,0 +1,67 @@
+//! Finds the updates after which a Service no longer leads to its database.
+
+use serde_json::Value;
+
+use super::change::{Affected, Change};
+use super::harm::Harm;
+use crate::base::object::Object;
+use crate::model::inventory::Pod;
+
+fn selects(service: &Object, pod: &Pod) -> bool {
+    let Some(selector) = service.value()["spec"]["selector"].as_object() else { return false };
+    !selector.is_empty()
+        && selector.iter().all(|(key, value)| pod.labels.get(key) == value.as_str())
+}
+
+/// Returns a warning for each database that a Service stops selecting, or whose last Service is deleted.
+pub(super) fn of_service(change: &Change<'_>) -> Vec<Harm> {
+    let inventory = change.inventory;
+    let Some(old) = change.old else { return Vec::new() };
+    // A commit may relabel the pods too, or rename the Service. An operator makes its own Service again.
+    if inventory.is_from_manifests() || change.new.is_none() && old.controller().is_some() {
+        return Vec::new();
+    }
+
+    let (namespace, name) = (&change.subject.namespace, &change.subject.name);
+    let mut harms = Vec::new();
+    for affected in inventory.groups_in(namespace).filter_map(|(id, _)| Affected::of(id, inventory))
+    {
+        let group = affected.database.group;
+        let leads_to_it = |service: &Object| {
+            group.members.iter().any(|member| selects(service, inventory.pod(*member)))
+        };
+        if !leads_to_it(old) || change.new.is_some_and(leads_to_it) {
+            continue;
+        }
+
+        let mut others = inventory.services_in(namespace).filter(|(other, _)| other != name);
+        let has_other = others.any(|(_, pods)| pods.iter().any(|pod| group.members.contains(pod)));
+        if change.new.is_some() || !has_other {
+            harms.push(
+                Harm::intent(format!("cuts the clients of the Service {name} off from {group}"))
+                    .to(affected.id),
+            );
+        }
+    }
+    harms
+}
+
+/// Returns a warning if the new pods of a workload lack a label by which a Service finds the present ones.
+pub(super) fn of_labels(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> {
+    let (old, new) = change.versions()?;
+    if change.inventory.is_from_manifests() {
+        return None;
+    }
+
+    let [before, after]: [&Value; 2] =
+        [old, new].map(|workload| &workload.value()["spec"]["template"]["metadata"]["labels"]);
+    let lost = before.as_object()?.iter().filter(|(key, value)| after[key] != **value);
+    let lost: Vec<&str> = lost.map(|(key, _)| key.as_str()).collect();
+
+    let member = *change.members_of(affected.database.group).first()?;
+    let service = change.inventory.service_that_loses(member, &lost)?;
+    Some(Harm::intent(format!(
+        "changes a label by which the Service {service} finds {}, which cuts its clients off",
+        affected.database.group
+    )))
+}
