@@ -263,9 +263,7 @@ fn propose(
     }
     let proposal = (dialect.propose)(&ctx)?;
     match schema_violations(schema, &proposal.additions).first() {
-        Some(violation) => {
-            Err(BackupSkip::new(BackupSkipReason::Impossible, violation.to_string()))
-        }
+        Some(violation) => Err(BackupSkip::new(BackupSkipReason::Impossible, violation.clone())),
         None => Ok(proposal),
     }
 }

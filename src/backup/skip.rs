@@ -71,7 +71,7 @@ pub(super) fn defer_reason(
     context: &InjectionContext<'_>,
 ) -> Option<BackupSkip> {
     if let Some(reason) = (dialect.inactive_reason)(object) {
-        let message = reason.to_string();
+        let message = reason.clone();
         return Some(BackupSkip::new(BackupSkipReason::Resting, message));
     }
     let restores = dialect.restores?;

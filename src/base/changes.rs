@@ -38,7 +38,7 @@ impl<'v> Step<'v> {
         }
     }
 
-    fn of<'p>(self, parent: &'p Value) -> &'p Value {
+    fn of(self, parent: &Value) -> &Value {
         match self {
             Self::Field(name) => &parent[name],
             Self::Position(position) => &parent[position],
@@ -199,11 +199,13 @@ impl FieldPattern {
         let mut found = vec![(Vec::new(), root)];
         for pattern in &self.0 {
             for (path, parent) in std::mem::take(&mut found) {
-                for (step, value, _) in parts(parent, &Value::Null) {
-                    if !value.is_null() && step_matches(pattern, step.text()) {
-                        found.push(([path.as_slice(), &[step]].concat(), value));
-                    }
-                }
+                let matching =
+                    parts(parent, &Value::Null).into_iter().filter(|(step, value, _)| {
+                        !value.is_null() && step_matches(pattern, step.text())
+                    });
+                found.extend(
+                    matching.map(|(step, value, _)| ([path.as_slice(), &[step]].concat(), value)),
+                );
             }
         }
         found.into_iter().map(|(path, _)| path).collect()

@@ -224,7 +224,7 @@ impl<'a> DialectContext<'a> {
         };
         match self.defaults.spec.missing_secret {
             MissingSecret::Skip => {
-                let message = problem.to_string();
+                let message = problem.clone();
                 Err(BackupSkip::new(BackupSkipReason::Secret, message))
             }
             MissingSecret::Inject => {

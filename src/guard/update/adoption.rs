@@ -94,7 +94,12 @@ fn of_pods<'i>(change: &Change<'i>, new: &Object) -> Option<Predecessor<'i>> {
     Some(Predecessor {
         engine: engine_of(working, inventory)?,
         image: working.server().map(|(_, image)| image),
-        claims: pods.iter().flat_map(|pod| pod.claims.iter().map(|claim| claim.as_str())).collect(),
+        claims: pods
+            .iter()
+            .flat_map(|pod| {
+                pod.claims.iter().map(crate::model::inventory::cache::intern::SharedStr::as_str)
+            })
+            .collect(),
         running: to_u32(pods.len()),
     })
 }

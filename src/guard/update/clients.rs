@@ -46,19 +46,46 @@ pub(super) fn of_service(change: &Change<'_>) -> Vec<Harm> {
     harms
 }
 
-/// Returns a warning if the new pods of a workload lack a label by which a Service finds the present ones.
+/// Collects the labels that a spec hands on to pods, wherever its operator takes them from.
+fn collect_labels<'v>(value: &'v Value, found: &mut Vec<(&'v str, &'v Value)>) {
+    match value {
+        Value::Object(fields) => {
+            for (name, field) in fields {
+                if let ("labels" | "podLabels", Value::Object(labels)) = (name.as_str(), field) {
+                    found.extend(labels.iter().map(|(key, value)| (key.as_str(), value)));
+                } else {
+                    collect_labels(field, found);
+                }
+            }
+        }
+        Value::Array(items) => items.iter().for_each(|item| collect_labels(item, found)),
+        _ => {}
+    }
+}
+
+/// Returns a warning if the new pods of a workload or of a resource lack a label by which a Service finds the present ones.
 pub(super) fn of_labels(change: &Change<'_>, affected: Affected<'_>) -> Option<Harm> {
     let (old, new) = change.versions()?;
     if change.inventory.is_from_manifests() {
         return None;
     }
 
-    let [before, after]: [&Value; 2] =
-        [old, new].map(|workload| &workload.value()["spec"]["template"]["metadata"]["labels"]);
-    let lost = before.as_object()?.iter().filter(|(key, value)| after[key] != **value);
-    let lost: Vec<&str> = lost.map(|(key, _)| key.as_str()).collect();
+    let is_workload = change.is_of_workload();
+    let [before, after] = [old, new].map(|object| {
+        let spec = &object.value()["spec"];
+        let mut labels = Vec::new();
+        collect_labels(if is_workload { &spec["template"] } else { spec }, &mut labels);
+        labels
+    });
+    let lost = before.iter().filter(|label| !after.contains(label));
+    let lost: Vec<&str> = lost.map(|(key, _)| *key).collect();
+    if lost.is_empty() {
+        return None;
+    }
 
-    let member = *change.members_of(affected.database.group).first()?;
+    let group = affected.database.group;
+    let members = if is_workload { change.members_of(group) } else { group.members.clone() };
+    let member = *members.first()?;
     let service = change.inventory.service_that_loses(member, &lost)?;
     Some(Harm::intent(format!(
         "changes a label by which the Service {service} finds {}, which cuts its clients off",

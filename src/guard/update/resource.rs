@@ -8,8 +8,8 @@ use super::declared::{alone, declared_engine, declared_harms, is_release};
 use super::field_harms::Subject;
 use super::fields::Fields;
 use super::harm::Harm;
-use super::operated;
 use super::restart::{RESTARTED_AT, Restart};
+use super::{clients, operated};
 use crate::base::changes::{Step, resolve};
 use crate::base::object::Object;
 use crate::model::inventory::{ArchiveClaim, Meaning, PodId, Shape, UpdateTable};
@@ -60,7 +60,8 @@ fn of_update(
     let engine = match running {
         Some(affected) => Some(affected.database.engine().to_owned()),
         None if inventory.is_from_manifests() || inventory.stale_for().is_some() => {
-            declared_engine(old, None)
+            let of_profile = || change.table().map(|_| change.subject.kind.clone());
+            declared_engine(old, None).or_else(of_profile)
         }
         None => None,
     };
@@ -96,6 +97,7 @@ fn of_update(
         }
     }
     harms.extend(of_restart(change, &mut fields, restarts_all, operator));
+    harms.extend(running.and_then(|affected| clients::of_labels(change, affected)));
 
     // Without a table, it is only a guess that a field means what it usually does.
     if change.table().is_none() && harms.is_empty() {

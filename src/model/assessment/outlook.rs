@@ -135,7 +135,7 @@ impl<'a> Assessment<'a> {
 
     /// Whether it serves no clients already. An outage that only reservations predict may never come.
     pub(crate) fn is_down_already(self) -> bool {
-        !self.database.replication.has_reserved_member && self.without(&[]).outage().is_some()
+        self.database.replication.reserved.is_empty() && self.without(&[]).outage().is_some()
     }
 
     /// Whether the member is beyond the size of its StatefulSet.

@@ -66,7 +66,7 @@ pub(in crate::operators) fn check_storage_references(
 ) -> Result<(), BackupSkip> {
     match find_dangling_reference(backup, list)? {
         Some(problem) => {
-            let message = problem.to_string();
+            let message = problem.clone();
             Err(BackupSkip::new(BackupSkipReason::Incomplete, message))
         }
         None => Ok(()),

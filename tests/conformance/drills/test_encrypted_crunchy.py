@@ -71,7 +71,9 @@ def test_restore_to_a_time_before_the_database_is_denied_and_would_fail(namespac
     annotations = {f"{PREFIX}/pgbackrest-restore": "wrong-year"}
     patch = {"metadata": {"annotations": annotations}, "spec": {"backups": {"pgbackrest": {"restore": restore}}}}
 
-    send = f"kubectl patch postgrescluster/source --namespace {namespace.name} --type=merge --patch '{json.dumps(patch)}'"
+    send = (
+        f"kubectl patch postgrescluster/source --namespace {namespace.name} --type=merge --patch '{json.dumps(patch)}'"
+    )
     assert "RestoreOutOfReach" in shell.run(send, exit_code=1)
 
     today = datetime.now(UTC).date()

@@ -367,7 +367,9 @@ def test_postgres_stays_down_after_a_restart_that_its_namespace_refuses(node: No
         recovers()
 
         node.kubectl("create", f"--namespace={POSTGRES.name}", "--filename=-", stdin=limit_range)
-        stops_writing(user.change_server({"resources": {"requests": {"cpu": "50m"}, "limits": {"cpu": "1"}}}), "LimitRange small")
+        stops_writing(
+            user.change_server({"resources": {"requests": {"cpu": "50m"}, "limits": {"cpu": "1"}}}), "LimitRange small"
+        )
         user.silently(["delete", "limitrange", "small"])
         recovers()
 

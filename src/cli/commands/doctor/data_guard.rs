@@ -278,12 +278,13 @@ pub(super) mod tests {
     }
 
     pub(in crate::cli::commands::doctor) fn register(observed: &mut Observation) {
-        let mut webhooks = observed.webhooks.clone().unwrap();
+        let working = &observed.webhooks.as_ref().unwrap()[0];
         let shipped = validating_configuration();
-        for (webhook, shipped) in webhooks.iter_mut().zip(shipped["webhooks"].as_array().unwrap()) {
-            webhook.name = shipped["name"].as_str().unwrap().to_owned();
-        }
-        observed.data_webhooks = Ok(webhooks);
+        let webhooks = shipped["webhooks"].as_array().unwrap().iter().map(|webhook| Webhook {
+            name: webhook["name"].as_str().unwrap().to_owned(),
+            ..working.clone()
+        });
+        observed.data_webhooks = Ok(webhooks.collect());
     }
 
     #[test]

@@ -72,13 +72,11 @@ impl Restorer<'_, '_> {
         let bases = original.database.bases();
         let of_earlier_archive = bases.iter().rfind(|base| base.is_in_earlier_archive);
         if original.database.has_nothing_to_restore() && of_earlier_archive.is_none() {
-            return advice![
-                format!("{group} has no backup to restore. "),
-                command!("firebreak backups {}/{}", self.namespace, group.name),
-                " says why."
-            ]
-            .text(&self.session.destination);
+            let why = command!("firebreak backups {}/{}", self.namespace, group.name);
+            let message = advice![format!("{group} has no backup to restore. "), why, " says why."];
+            return message.text(&self.session.destination);
         }
+
         let mut lines = Vec::new();
         let refusal = base::choose(original.database, &Target::Latest, self.now).err();
         let example = match reach_of(original) {

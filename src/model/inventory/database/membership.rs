@@ -90,7 +90,7 @@ impl Inventory {
         let id = self.pod(pod).group;
         let group = self.contents_of_mut(id).groups.get_mut(id.position());
         if let Some(database) = group.and_then(|group| group.database.as_mut()) {
-            database.replication.has_reserved_member = true;
+            database.replication.reserved.push(pod);
         }
     }
 

@@ -37,6 +37,7 @@ pub(crate) enum SoleWriter {
 
 /// Facts about the replication of a database.
 #[derive(Debug, Clone, PartialEq, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "the facts are independent of each other")]
 pub(crate) struct Replication {
     pub(crate) waits_for: CommitWait,
     /// Whether the mode is not visible, and `waits_for` is the engine's usual synchronous mode.
@@ -66,8 +67,8 @@ pub(crate) struct Replication {
     pub(crate) is_switching: bool,
     /// Whether Kubernetes is replacing the members one by one.
     pub(crate) is_rolling_out: bool,
-    /// Whether a member counts as down only because an admitted request is about to take it.
-    pub(crate) has_reserved_member: bool,
+    /// Members that count as down only because an admitted request is about to take them.
+    pub(crate) reserved: Vec<PodId>,
     /// Whether its operator finds no member with a server, although their pods may be Ready.
     pub(crate) has_no_server: bool,
     /// The facts that link a database to its replica clusters and its source.

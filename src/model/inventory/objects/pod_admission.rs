@@ -158,14 +158,13 @@ impl PodAdmission {
             }
 
             for resource in RESOURCES {
-                for (part, prefix) in
-                    [("requests", ""), ("requests", "requests."), ("limits", "limits.")]
-                {
-                    let key = format!("{prefix}{resource}");
-                    if !spec["hard"][&key].is_null() {
-                        entries.push((&**quota, part, resource, key));
-                    }
-                }
+                let keys = [
+                    ("requests", resource.to_owned()),
+                    ("requests", format!("requests.{resource}")),
+                    ("limits", format!("limits.{resource}")),
+                ];
+                let bounded = keys.into_iter().filter(|(_, key)| !spec["hard"][key].is_null());
+                entries.extend(bounded.map(|(part, key)| (&**quota, part, resource, key)));
             }
         }
         entries

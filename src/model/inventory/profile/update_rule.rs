@@ -58,7 +58,7 @@ impl UpdateRule {
                 Some(name) => {
                     let known = REASONS.into_iter().find(|reason| reason.name() == name);
                     Some(known.ok_or_else(|| {
-                        written.unreadable(&REASONS.map(Reason::name).join(" or "))
+                        written.unreadable(REASONS.map(Reason::name).join(" or "))
                     })?)
                 }
                 None => None,

@@ -1,5 +1,7 @@
 //! Every changed field is harmless, judged or not checked.
 
+use crate::guard::deletion::commits::Repository;
+use crate::support::shop::assert_output;
 use firebreak::guard::judge::{PassKind, Verdict};
 use serde_json::{Value, json};
 
@@ -139,6 +141,17 @@ fn service_that_loses_its_database_gets_a_warning() {
     assert_silent(&world.update("StatefulSet", "db", &relabel("team")));
 }
 
+#[test]
+fn label_that_an_operator_hands_on_to_a_service_gets_a_warning() {
+    let inherited = |instance: &str| json!({"spec": {"inheritedMetadata": {"labels": {"cnpg.io/cluster": instance}}}});
+    let selector = json!({"spec": {"selector": {"cnpg.io/cluster": "orders"}}});
+    let world = guarded(World::cnpg(3))
+        .with("Cluster", "orders", &inherited("orders"))
+        .and(in_shop("v1", "Service", "sql", &selector));
+
+    assert_warned(&world.update("Cluster", "orders", &inherited("other")), "the Service sql");
+}
+
 /// Returns a database of a made-up operator, whose profile has these `updates`.
 fn tally(updates: &Value) -> World {
     let labels = json!({"tally.example.com/cluster": "ledger"});
@@ -178,6 +191,18 @@ fn profile_of_a_user_says_what_an_update_may_change() {
     assert_denied(&update(json!({"shards": 1})), "drops data");
     assert_denied(&update(json!({"mode": "solo"})), "FixedFieldChanged");
     assert_denied(&update(json!({"disk": null})), "takes the volume");
+}
+
+#[test]
+fn gate_applies_the_updates_of_a_profile_to_a_resource_without_pods() {
+    let world = tally(&json!([{"dataNames": ["spec.shards"]}]));
+    let resource = world.get("TallyCluster", "ledger");
+    let profile = world.get("DatabaseProfile", "tally");
+    let repository =
+        Repository::with(&[("apps/ledger.yaml", &resource), ("profile.yaml", &profile)]);
+
+    repository.write("apps/ledger.yaml", &merged(resource, &json!({"spec": {"shards": 1}})));
+    assert_output(&repository.check(&[]), 1, &["drops data"]);
 }
 
 #[test]
