@@ -73,7 +73,7 @@ charts:
   cassandra: {engine: cassandra, members: replicaCount, default: 1, votes: true, volume: persistence.enabled}
   cluster:
     {engine: postgresql, members: cluster.instances, default: 3, backups: backups.enabled, schedule: backups.scheduledBackups, ownBackups: true,
-     keys: [backups, cluster, recovery]}
+     keys: [backups, cluster, recovery, version]}
   cnpg-cluster: {engine: postgresql, members: instances}
   cockroachdb: {engine: cockroachdb, members: statefulset.replicas, default: 3, votes: true, volume: storage.persistentVolume.enabled}
   consul: {engine: consul, members: server.replicas, votes: true}

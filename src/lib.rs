@@ -18,6 +18,7 @@ mod recover;
 pub mod run;
 mod risk;
 pub mod admit;
+mod gate;
 mod operators;
 
 // The shell: the cluster and the network.

@@ -2,6 +2,7 @@
 
 pub(crate) mod reason_traits;
 pub(crate) mod reason;
+pub(crate) mod installation;
 pub mod common;
 pub mod policy;
 pub mod profile;

@@ -1,6 +1,7 @@
 //! Objects, selectors, YAML, time and advice. Nothing here knows what a database is.
 
 pub mod object;
+pub(crate) mod source;
 pub mod selector;
 pub(crate) mod selector_text;
 pub(crate) mod glob;

@@ -7,13 +7,14 @@ use super::finding::{Findings, Proof};
 use super::{Limits, Reason, Severity, Subject};
 use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::{format_age, format_duration};
+use crate::base::object::short_list;
 use crate::guard::deletion::confirmation::{CONFIRM, Confirmation};
 use crate::guard::deletion::{self, Effect};
 use crate::model::assessment::{
     Assessment, Loss, NoBackup, Plan, Problem, SharedArchives, Thresholds, age_of, gap_beyond,
     is_cache,
 };
-use crate::model::inventory::{BackupLink, Group, PlannedBackup};
+use crate::model::inventory::{BackupLink, Group, Inventory, PlannedBackup};
 use crate::operators::{DatabaseOperator, Settings};
 
 const REPAIR_SCHEDULE: &str = "resume its backup schedule, or add one that uses its store";
@@ -67,6 +68,7 @@ pub(super) fn check(subject: &Subject<'_>, limits: Limits, findings: &mut Findin
                 "; if it is not needed, accept this risk"
             ]);
     }
+    check_secrets(subject.group, subject.inventory, findings);
     check_stores(subject, database, findings);
     check_deletions(subject, limits, findings);
 }
@@ -235,6 +237,30 @@ fn report_plan(
             .fix(setup_steps(subject)),
         Plan::PossibleDump => report(subject, database, unknown, findings),
         Plan::Missing | Plan::Unseen => report_unplanned(database.engine(), findings),
+    }
+}
+
+/// Reports the keys that the backups of a database need, and that the manifests leave out of their Secret.
+pub(super) fn check_secrets(group: &Group, inventory: &Inventory, findings: &mut Findings) {
+    for needed in inventory.backup_secrets(group) {
+        let Some(key) = &needed.key else { continue };
+        let Some(secret) = inventory.declared_secret(&group.namespace, &needed.secret) else {
+            continue;
+        };
+        let Some(keys) = secret.keys.as_ref().filter(|keys| !keys.contains(key)) else {
+            continue;
+        };
+
+        let evidence = format!(
+            "its backups need the key {key} of the Secret {}, and {} declares only {}",
+            needed.secret,
+            secret.declared_by,
+            short_list(keys)
+        );
+        findings
+            .add(Reason::BackupStale, evidence)
+            .about(format!("secret/{}/{key}", needed.secret))
+            .fix("add that key to the Secret, or correct its name in the backup settings");
     }
 }
 

@@ -43,6 +43,7 @@ pub(crate) fn assess_declared(
             )
             .fix(format!("add a schedule to `{field}`"));
     }
+    backups::check_secrets(group, inventory, &mut findings);
     if declared.size.value.is_none()
         && let Some(finding) = findings.by_reason.get_mut(&Reason::BackupUnknown)
     {

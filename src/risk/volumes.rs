@@ -32,7 +32,7 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
             .fix(fix);
     }
     match volume_hazard(inventory, subject.id) {
-        None => {}
+        None => check_directory(subject, findings),
         Some(VolumeHazard::EmptyDir) => report_ephemeral(
             &subject.database.engine,
             "its members keep their data in an emptyDir, which goes with its pod".to_owned(),
@@ -43,13 +43,42 @@ pub(super) fn check(subject: &Subject<'_>, findings: &mut Findings) {
             "its members keep their data in a hostPath, and start empty on any other node".to_owned(),
             findings,
         ),
-        Some(VolumeHazard::Unmounted(directory)) => findings
-            .add(Reason::DataNotPersistent, format!("its data directory {directory} is on none of its claims, so it goes with its pod"))
-            .fix(Advice::from("dump its data, because the next step restarts it empty").then(format!("mount its claim with `mountPath: {directory}` and a `subPath`, and load the dump"))),
+        Some(VolumeHazard::Unmounted(directory)) => report_unmounted(directory, findings),
         Some(VolumeHazard::SecondServer) => findings
             .add(Reason::UpdateStartsSecondServer, "a rolling update starts a second server on its claim, which ReadWriteOnce allows on one node")
             .fix(advice!["set ", Advice::edit("spec.strategy", "{type: Recreate, rollingUpdate: null}"), " in its Deployment, which restarts nothing"]),
     }
+}
+
+fn report_unmounted(directory: &str, findings: &mut Findings) {
+    let evidence =
+        format!("its data directory {directory} is on none of its claims, so it goes with its pod");
+    findings.add(Reason::DataNotPersistent, evidence).fix(move_to_claim(directory));
+}
+
+fn move_to_claim(directory: &str) -> Advice {
+    Advice::from("dump its data, because the next step restarts it empty").then(format!(
+        "mount its claim with `mountPath: {directory}` and a `subPath`, and load the dump"
+    ))
+}
+
+/// Reports a data directory that only a variable from `envFrom` could put on a claim.
+fn check_directory(subject: &Subject<'_>, findings: &mut Findings) {
+    let Some(directory) = subject.inventory.unmoved_directory(subject.group) else { return };
+    let path = &directory.path;
+    if directory.is_certain {
+        return report_unmounted(path, findings);
+    }
+
+    let evidence = format!(
+        "its data directory {path} is on none of its claims, unless `envFrom` sets PGDATA, which the manifests do not show"
+    );
+    let finding = findings.add(Reason::DataNotPersistent, evidence);
+    finding.severity = Severity::Unknown;
+    finding.fix(advice![
+        "if the running server has PGDATA on its claim, set the same value in `env`; otherwise ",
+        move_to_claim(path)
+    ]);
 }
 
 fn fix_for_doomed(subject: &Subject<'_>, member: PodId) -> Advice {

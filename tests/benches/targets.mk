@@ -51,7 +51,7 @@ bench-risks: ### time risks, databases and backups for 500 and 5,000 databases
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.risks
 
-bench-repository: ### time check on one file among 10,000, ten times the overlays, and a change of one application (needs kustomize or kubectl)
+bench-repository: ### time check on one file among 10,000, ten times the overlays, and a gate on ten times the applications (needs kustomize or kubectl)
 	cargo build --locked --release
 	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.repository
 

@@ -180,6 +180,25 @@ pub(crate) struct Protects {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 64))]
     pub(crate) databases: Option<Vec<String>>,
+    /// Databases that the policy does not protect, although they match. Other policies still protect them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 256))]
+    pub(crate) except: Option<Vec<ExceptedDatabase>>,
+}
+
+/// A database that a policy leaves out for good.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(crate) struct ExceptedDatabase {
+    /// Namespace of the database.
+    #[schemars(length(min = 1, max = 63))]
+    pub(crate) namespace: String,
+    /// Name of the database, as `firebreak databases` shows it.
+    #[schemars(length(min = 1, max = 253))]
+    pub(crate) name: String,
+    /// Why it needs no protection by this policy.
+    #[schemars(length(min = 1, max = 1024))]
+    pub(crate) reason: String,
 }
 
 /// A label selector. All requirements must match, and an empty selector matches everything.

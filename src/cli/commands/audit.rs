@@ -14,24 +14,24 @@ use crate::admit::{Context, admit};
 use crate::api::policy::GROUP;
 use crate::base::object::{Object, escape_to_one_line};
 use crate::base::request::{Request, User};
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::cluster::{read_worlds, split_with_profiles};
 use crate::cli::inputs::databases::BackupContextSource;
 use crate::cli::inputs::live::{
     LiveClusterArgs, LiveClusterState, experiments_list_failure, list_failures,
 };
-use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader};
 use crate::cli::inputs::manifest_lookup::ManifestLookup;
 use crate::cli::inputs::policies::ReadOptions;
 use crate::cli::inputs::policy_files::PolicyFiles;
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::repository::RepositoryObjects;
-use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::{ClusterInputs, FieldPositions, InputRequest, LoadedInputs};
 use crate::cli::report::backup_defaults::BackupPreview;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::stored_runs::list_experiments;
+use crate::gate::ClusterIdentity;
 use crate::model::assessment::{Assessment, Thresholds};
 use crate::model::inventory::Origin;
 use crate::run::sanctioned::KIND;

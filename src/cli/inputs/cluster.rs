@@ -8,13 +8,13 @@ use super::live::{LiveClusterArgs, LiveClusterState};
 use super::manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure};
 use super::policies::{ReadOptions, WorldPolicies, is_policy_kind};
 use super::policy_files::{PolicyFiles, valid_profiles};
-use super::repository::clusters::ClusterIdentity;
 use super::{files, team};
 use crate::api::policy::GROUP;
 use crate::base::advice::{Destination, advice, command};
 use crate::base::object::Object;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::stored_runs::StoredRun;
+use crate::gate::ClusterIdentity;
 use crate::model::inventory::{ClusterCache, Inventory, Origin, PROFILE, RESTORE_TEST};
 use crate::recover::diagnosis::stored_failure_record;
 use std::collections::BTreeSet;
@@ -396,7 +396,8 @@ fn inventory_with_profiles(
             }) {
                 cluster.inventory()
             } else {
-                cluster.inventory_from_manifests()
+                let objects = manifest_set.manifests.iter().map(|manifest| &manifest.object);
+                cluster.inventory_from_manifests().with_secrets(objects)
             }
         }
     }

@@ -2,13 +2,13 @@
 
 use super::InputRequest;
 use super::live::LiveClusterArgs;
-use super::location::SourceLocation;
 use super::manifest::Manifest;
 use super::manifest_lookup::{ManifestLookup, database_kind};
 use crate::api::policy::GROUP;
 use crate::backup::{self, Defaults, InjectionContext, Schema};
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
+use crate::base::source::SourceLocation;
 use crate::chaos::Accounts;
 use crate::cluster::k8s::backup::Injector;
 use crate::cluster::k8s::backup_cache::BackupCache;

@@ -7,12 +7,12 @@ use jiff::Timestamp;
 use serde_json::{Value, json};
 
 use super::InputRequest;
-use super::location::SourceLocation;
 use super::manifest::{Manifest, ManifestReader, ManifestSet};
 use super::manifest_lookup::{ManifestLookup, database_kind};
 use crate::backup::Defaults;
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
+use crate::base::source::SourceLocation;
 
 static EXAMPLES: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/examples");
 

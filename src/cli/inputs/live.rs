@@ -14,13 +14,14 @@ use tokio::runtime::Runtime;
 use tokio::time::error::Elapsed;
 
 use super::cluster::is_cluster_state_kind;
-use super::location::{InputFailure, SourceLocation};
+use super::location::InputFailure;
 use super::lookup::NoResponse;
 use super::policies::{ReadOptions, WorldPolicies};
 use super::{list_errors, team};
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::advice::Destination;
 use crate::base::object::Object;
+use crate::base::source::SourceLocation;
 use crate::chaos;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::client::{ClientOptions, ConfigSource, client, config, context_configs};

@@ -3,40 +3,7 @@
 use serde::Serialize;
 
 use crate::base::object::escape_to_one_line;
-
-/// A location in a file.
-#[derive(Debug, Clone, Serialize)]
-pub(crate) struct SourceLocation {
-    /// Path as given, or `-` for standard input.
-    pub(crate) file: String,
-    /// First line of the object, 1-based.
-    pub(crate) line: usize,
-}
-
-impl std::fmt::Display for SourceLocation {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(f, "{}:{}", escape_to_one_line(&self.file), self.line)
-    }
-}
-
-impl SourceLocation {
-    /// Creates a source without a line: a whole file, or a name that stands in for one.
-    #[must_use]
-    pub(crate) fn without_line(file: impl Into<String>) -> Self {
-        let file = file.into();
-        let line = 0;
-        Self { file, line }
-    }
-
-    /// Returns the `file:line: ` prefix for messages, or an empty string if there is no line.
-    #[must_use]
-    pub(crate) fn prefix(&self) -> String {
-        match self.line {
-            0 => String::new(),
-            _ => format!("{self}: "),
-        }
-    }
-}
+use crate::base::source::SourceLocation;
 
 /// An input that could not be read.
 #[derive(Debug, Clone, Serialize)]

@@ -41,9 +41,12 @@ use jiff::Timestamp;
 
 use crate::base::object::Object;
 use crate::base::request::{Request, User};
+use crate::base::source::SourceLocation;
 use crate::base::yaml::Positions;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::cli::inputs::location::InputFailure;
 use crate::cluster::k8s::review;
+use crate::gate::is_stand_in;
+use crate::gate::{ClusterIdentity, is_missing_from};
 use crate::model::inventory::{Group, Inventory, Origin};
 use cluster::{ClusterArgs, split_with_profiles};
 use databases::BackupContextSource;
@@ -52,7 +55,7 @@ use manifest::{Manifest, ManifestReader, ManifestSet, ReadFailure, SkippedDocume
 use manifest_lookup::{ManifestLookup, database_kind};
 use policies::{ActivePolicies, ReadOptions, WorldPolicies};
 use policy_files::{PolicyFiles, valid_profiles};
-use repository::clusters::{Cluster, ClusterIdentity};
+use repository::clusters::Cluster;
 use repository::{RepositoryArgs, RepositoryObjects};
 
 /// Follows the name of an object on which the limits that need pods were not evaluated.
@@ -246,7 +249,7 @@ impl InputArgs {
         let declared = (options.expects_sync && !is_absent)
             .then(|| declared_world(&inputs, profiles, &inventory));
         inputs.manifests.retain(|Manifest { object, .. }| {
-            !repository::releases::is_stand_in(object)
+            !is_stand_in(object)
                 && (!identity.is_manual || repository::recognize::is_chaos_or_policy(object))
         });
         let mut failures = inputs.failures.iter().map(InputFailure::from).collect();
@@ -312,14 +315,6 @@ fn declared_world(
     let (declared, _) = split_with_profiles(&mut inputs.clone(), Origin::Manifests, profiles);
     let has_more = declared.groups().any(|(_, group)| is_ahead_of(cluster, group));
     has_more.then_some(declared)
-}
-
-/// Whether a group of another world is a database that a cluster does not show as one.
-pub(crate) fn is_missing_from(cluster: &Inventory, group: &Group) -> bool {
-    let mut others = cluster.groups_in(&group.namespace);
-    group.database.is_some()
-        && !others
-            .any(|(_, other)| other.resource() == group.resource() && other.database.is_some())
 }
 
 /// Whether files declare a database that a cluster lacks, or that will have fewer members than it has there.

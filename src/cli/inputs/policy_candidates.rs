@@ -1,32 +1,12 @@
 //! A policy or an Exemption that a command has found: where it is from, why it may not apply, and how
 //! it relates to another of its name.
 
-use serde::Serialize;
-
 use crate::api::policy::edition::effective_spec;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::object::Object;
+use crate::base::source::PolicySource;
+use crate::gate::weakened_policies::{as_enforced, reason_of};
 use crate::guard::policy::{PolicySet, weakening};
-
-/// Annotation that says why the change which adds it allows more.
-pub(crate) const RELAXED_BECAUSE: &str = "firebreak.dev/relaxed-because";
-
-/// Returns the reason in an object's annotation, unless it is blank.
-pub(crate) fn reason_of(object: &Object) -> Option<&str> {
-    object.annotation(RELAXED_BECAUSE).map(str::trim).filter(|reason| !reason.is_empty())
-}
-
-/// Where a policy or an Exemption was found.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "camelCase")]
-pub(crate) enum PolicySource {
-    BuiltIn,
-    Cluster,
-    /// In the paths of `--policy` or the project file.
-    Named,
-    /// Among the checked files.
-    Repository,
-}
 
 /// Why a policy or an Exemption does not apply.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,17 +28,6 @@ pub(crate) struct Candidate {
     pub(crate) set_aside: Option<SetAside>,
     /// Whether it applies besides another policy of its name.
     pub(super) is_besides: bool,
-}
-
-impl PolicySource {
-    pub(crate) fn label(self) -> &'static str {
-        match self {
-            Self::BuiltIn => "built in",
-            Self::Cluster => "from the cluster",
-            Self::Named => "named",
-            Self::Repository => "from the repository",
-        }
-    }
 }
 
 impl SetAside {
@@ -106,14 +75,8 @@ pub(super) fn is_same(one: &Object, other: &Object) -> bool {
     one.value()["spec"] == other.value()["spec"]
 }
 
-pub(crate) fn as_enforced(policy: &Object) -> anyhow::Result<Object> {
-    let mut value = policy.value().clone();
-    value["spec"]["enforcement"] = "Deny".into();
-    Ok(Object::new(value)?)
-}
-
 /// Whether one policy finds all that another finds, even in Audit mode, and is enforced at least as strictly.
-pub(super) fn covers(strict: &Object, other: &Object) -> anyhow::Result<bool> {
+pub(super) fn covers(strict: &Object, other: &Object) -> bool {
     let holds_up = |old: &Object, new: &Object| weakening::find(&[old], &[new]).is_empty();
-    Ok(holds_up(other, strict) && holds_up(&as_enforced(other)?, &as_enforced(strict)?))
+    holds_up(other, strict) && holds_up(&as_enforced(other), &as_enforced(strict))
 }

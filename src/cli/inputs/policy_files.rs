@@ -9,6 +9,7 @@ use super::policies::{ReadOptions, is_policy_kind};
 use crate::admit::configuration::unknown_kind;
 use crate::backup::{self, Defaults};
 use crate::base::object::{Object, ObjectRef, Unreadable, escape_to_one_line};
+use crate::gate::Located;
 use crate::guard::policy::{PolicySet, profile_errors};
 use crate::model::inventory::{PROFILE, is_profile};
 
@@ -105,6 +106,10 @@ impl PolicyFiles {
         }
         errors
     }
+}
+
+pub(crate) fn located(manifests: &[Manifest]) -> Vec<Located<'_>> {
+    manifests.iter().map(|manifest| (&manifest.object, manifest.into())).collect()
 }
 
 /// Returns the DatabaseProfiles among these manifests.

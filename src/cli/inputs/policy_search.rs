@@ -4,9 +4,10 @@ use std::path::{Path, PathBuf};
 
 use super::files::read_file;
 use super::project::Project;
-use super::repository::walk::{Excludes, PathFilter, normalize};
+use super::repository::walk::{Excludes, PathFilter};
 use crate::api::policy::POLICY;
 use crate::base::object::short_list;
+use crate::base::source::normalize;
 
 pub(crate) fn files_with_policies(path: &Path) -> Vec<PathBuf> {
     // A CRD and a patch name the kind too, but not at the top level.

@@ -7,14 +7,13 @@ use std::collections::BTreeMap;
 
 use super::location::PolicyOrigin;
 use super::policies::{ActivePolicies, PolicyOverride, WorldPolicies, backup_defaults, compile};
-use super::policy_candidates::{
-    Candidate, PolicySource, RELAXED_BECAUSE, SetAside, as_enforced, covers, is_namesake, is_same,
-    reason_of,
-};
+use super::policy_candidates::{Candidate, SetAside, covers, is_namesake, is_same};
 use crate::api::policy::edition::Edition;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::backup;
 use crate::base::object::{Object, short_list};
+use crate::base::source::PolicySource;
+use crate::gate::weakened_policies::{RELAXED_BECAUSE, as_enforced, reason_of};
 use crate::guard::policy::weakening::{self, KEEP_VOLUMES, Weakening};
 use crate::guard::policy::{PolicySet, built_in_policies};
 
@@ -137,7 +136,7 @@ impl PolicySelection {
         let position = built_in.iter().position(|own| is_namesake(own, &object));
         if let Some(position) = position.filter(|_| Edition::of(&object).is_some()) {
             // It stands for an enforced policy, so its Audit mode, which is for the cluster, must not open the gate.
-            let enforced = as_enforced(&object)?;
+            let enforced = as_enforced(&object);
             // No command keeps volumes, so that setting makes no difference here.
             let is_laxer = |lost: &Weakening<'_>| lost.parts != [KEEP_VOLUMES];
             if reason_of(&object).is_some() {
@@ -149,7 +148,7 @@ impl PolicySelection {
         }
         let mut stricter = None;
         for other in self.namesakes(&object) {
-            if covers(&other.object, &object)? {
+            if covers(&other.object, &object) {
                 stricter = Some(other.source);
             }
         }

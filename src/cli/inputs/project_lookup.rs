@@ -7,7 +7,7 @@ use anyhow::Context as _;
 use super::files::read_file;
 use super::project::{Project, nearest_key};
 use super::repository::revision::Checkout;
-use super::repository::walk::normalize;
+use crate::base::source::normalize;
 use crate::base::yaml;
 
 pub(crate) const FILE_NAMES: [&str; 2] = [".firebreak.yaml", ".firebreak.yml"];

@@ -11,8 +11,8 @@ use crate::backup::{self, BackupSkip, BackupSkipReason, Companions, Injection, a
 use crate::base::advice::{Advice, Destination, advice, command};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::databases::DatabaseQuery;
-use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest_lookup::database_kind;
 use crate::cli::terminal::style::Paint;
 use crate::cli::terminal::yaml_text::to_yaml;

@@ -2,16 +2,15 @@
 
 use std::io::{self, Write};
 
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::InputFailure;
 use crate::cli::terminal::style::Paint;
 
-/// Returns the line that lists the findings which a base revision has too, if there are any.
-pub(crate) fn known_line(base: &str, known: &std::collections::BTreeSet<String>) -> Option<String> {
-    let names = crate::base::object::short_list(known);
-    known.first().map(|_| {
+/// Returns the line that counts the findings which a base revision has too, if there are any.
+pub(crate) fn known_line(base: &str, count: usize) -> Option<String> {
+    (count > 0).then(|| {
         format!(
-            "already in {base}, and so no failure ({}): {names}; leave out --base to see them",
-            known.len()
+            "already in {base}, and so no failure (findings: {count}); leave out --base to see them"
         )
     })
 }

@@ -28,7 +28,8 @@ use crate::cli::terminal::sanitize::escape_ci_commands_in_json;
 use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
-use crate::cli::inputs::location::{InputFailure, PolicyOrigin, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
 
 /// Version of the JSON schemas.
 pub(crate) const VERSION: &str = "firebreak.dev/report/v1";

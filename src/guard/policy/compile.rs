@@ -341,8 +341,7 @@ fn compile_policy(object: &Object, spec: BlastRadiusPolicySpec) -> Result<Policy
         errors.push(field.get("limits").get("requireRecognition").unreadable(accepted));
     }
 
-    let databases = spec.protects.databases;
-    let protects = ProtectedSelector::compile(&field.get("protects"), databases);
+    let protects = ProtectedSelector::compile(&field.get("protects"), spec.protects);
     let windows = spec.windows;
     let windows = windows.map(|it| PolicyWindows::compile(&field.get("windows"), it));
     let (protects, windows, rules) = match (protects, windows.transpose(), rules) {

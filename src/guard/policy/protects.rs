@@ -4,6 +4,7 @@
 use std::collections::BTreeSet;
 
 use super::spelling::{did_you_mean, nearest};
+use crate::api::policy::{ExceptedDatabase, Protects};
 use crate::base::object::{Field, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::base::selector_text::{read_namespaces, read_valid};
@@ -21,13 +22,13 @@ pub(crate) struct ProtectedSelector {
     databases: Option<Vec<String>>,
     /// Those of `databases` that also select the engine of that name and its variants, such as `postgresql-ha`.
     engines: Vec<String>,
+    except: Vec<ExceptedDatabase>,
 }
 
 impl ProtectedSelector {
-    pub(super) fn compile(
-        field: &Field<'_>,
-        databases: Option<Vec<String>>,
-    ) -> Result<Self, Vec<Unreadable>> {
+    pub(super) fn compile(field: &Field<'_>, spec: Protects) -> Result<Self, Vec<Unreadable>> {
+        let databases = spec.databases;
+        let except = spec.except.unwrap_or_default();
         let kinds = field.get("databases").items().unwrap_or_default();
         let is_engine = |name: &str| by_image(name) == Some(name);
         let engines = databases.iter().flatten().filter(|name| is_engine(name)).cloned().collect();
@@ -37,10 +38,17 @@ impl ProtectedSelector {
             let accepted = "at least one kind, or `*` for every database";
             errors.push(field.get("databases").unreadable(accepted));
         }
+        for entry in field.get("except").items().unwrap_or_default() {
+            for part in ["namespace", "name", "reason"].map(|name| entry.get(name)) {
+                if part.required_string().is_ok_and(|text| text.trim().is_empty()) {
+                    errors.push(part.unreadable("text that is not blank"));
+                }
+            }
+        }
         let namespaces = read_namespaces(&field.get("namespaces"));
         match (namespaces, read_valid(&field.get("pods"))) {
             (Ok(namespaces), Ok(pods)) if errors.is_empty() => {
-                Ok(Self { namespaces, pods, databases, engines })
+                Ok(Self { namespaces, pods, databases, engines, except })
             }
             (namespaces, pods) => {
                 errors.extend(namespaces.err().into_iter().flatten().chain(pods.err()));
@@ -161,7 +169,22 @@ impl ProtectedSelector {
         pods.peek().is_none() || pods.any(|labels| self.pods.matches(labels))
     }
 
+    /// Returns the reason for which the policy leaves this database out. An application of the same name stays protected.
+    pub(crate) fn exception(&self, group: &Group) -> Option<&str> {
+        if group.database.is_none() && group.api_group == "apps" {
+            return None;
+        }
+        let mut entries = self.except.iter();
+        let entry = entries.find(|entry| {
+            group.namespace == entry.namespace.as_str() && group.name == entry.name.as_str()
+        })?;
+        Some(&entry.reason)
+    }
+
     fn covers_kind(&self, group: &Group, inventory: &Inventory) -> bool {
+        if self.exception(group).is_some() {
+            return false;
+        }
         let Some(kinds) = &self.databases else {
             return true;
         };
@@ -185,7 +208,12 @@ impl ProtectedSelector {
             (Some(own), Some(_)) if own.iter().any(|kind| kind == "*") => true,
             (Some(own), Some(kinds)) => kinds.iter().all(|kind| own.contains(kind)),
         };
+        let is_left_out_by_other = |own: &ExceptedDatabase| {
+            let mut others = other.except.iter();
+            others.any(|entry| entry.namespace == own.namespace && entry.name == own.name)
+        };
         has_kinds
+            && self.except.iter().all(is_left_out_by_other)
             && implies(&other.namespaces, &self.namespaces)
             && implies(&other.pods, &self.pods)
     }

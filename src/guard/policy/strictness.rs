@@ -1,6 +1,8 @@
 //! Says for each setting of a policy which of its values are stricter. A change of a setting that
 //! has no row here is never known to be safe.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
 use crate::base::calendar::parse_own_duration;
@@ -128,8 +130,51 @@ pub(super) fn describe(path: &str, old: &Value, new: &Value) -> String {
     match (old, new) {
         (_, Value::Null) => format!("it removes {path}, which was {}", quote(old)),
         (Value::Null, _) => format!("it sets {path} to {}", quote(new)),
+        (Value::Object(_), Value::Object(_)) | (Value::Array(_), Value::Array(_)) => {
+            differences(path, old, new).join(", and ")
+        }
+        (Value::String(old), Value::String(new)) => {
+            let [old, new] = from_first_difference(old, new);
+            format!("it changes {path} from {old} to {new}")
+        }
         _ => format!("it changes {path} from {} to {}", quote(old), quote(new)),
     }
+}
+
+/// Describes the innermost parts in which two sections or two lists differ.
+fn differences(path: &str, old: &Value, new: &Value) -> Vec<String> {
+    if let (Some(before), Some(after)) = (old.as_object(), new.as_object()) {
+        let names: BTreeSet<&String> = before.keys().chain(after.keys()).collect();
+        let changed = names.into_iter().filter(|name| old[name] != new[name]);
+        let below = |name: &String| describe(&format!("{path}.{name}"), &old[name], &new[name]);
+        return changed.map(below).collect();
+    }
+
+    let [before, after] = [old, new].map(entries);
+    let removed: Vec<&Value> = before.iter().filter(|entry| !after.contains(entry)).collect();
+    let added: Vec<&Value> = after.iter().filter(|entry| !before.contains(entry)).collect();
+    if let ([removed @ Value::Object(_)], [added @ Value::Object(_)]) = (&removed[..], &added[..]) {
+        return vec![describe(&format!("{path}[]"), removed, added)];
+    }
+
+    let removals = removed.iter().map(|entry| format!("it removes {} from {path}", quote(entry)));
+    let additions = added.iter().map(|entry| format!("it adds {} to {path}", quote(entry)));
+    let changes: Vec<String> = removals.chain(additions).collect();
+    if changes.is_empty() { vec![format!("it reorders {path}")] } else { changes }
+}
+
+/// Quotes two texts. If they are too long for that, both start shortly before the first word in which they differ.
+fn from_first_difference(old: &str, new: &str) -> [String; 2] {
+    const WORDS_BEFORE: usize = 2;
+
+    let words = [old, new].map(|text| text.split_whitespace().collect::<Vec<_>>());
+    let same = words[0].iter().zip(&words[1]).take_while(|(old, new)| old == new).count();
+    let is_cut = [old, new].iter().any(|text| text.chars().count() > MAX_QUOTED_CHARS);
+    let start = if is_cut { same.saturating_sub(WORDS_BEFORE) } else { 0 };
+    words.map(|words| {
+        let rest = quote(&words[start..].join(" ").into());
+        if start > 0 { format!("…{rest}") } else { rest }
+    })
 }
 
 pub(super) fn quote(value: &Value) -> String {

@@ -22,10 +22,6 @@ impl Policy {
 }
 
 impl PolicySet {
-    pub(crate) fn denies_harmful_updates(&self) -> bool {
-        self.denying_harmful_updates().is_some()
-    }
-
     pub(crate) fn denying_harmful_updates(&self) -> Option<&Policy> {
         let mut policies = self.policies().iter();
         policies.find(|policy| policy.guards_updates() && policy.enforcement == Enforcement::Deny)

@@ -201,8 +201,8 @@ impl<'o> Comparison<'o> {
     fn changes(&self, old: &Terms<'o>, new: &Terms<'o>, part: &str) -> Vec<String> {
         let mut changes = Vec::new();
         if !new.policy.protects.includes(&old.policy.protects) {
-            let [from, to] = [old, new].map(|terms| quote(&terms.spec["protects"]));
-            changes.push(format!("it narrows or changes protects, from {from} to {to}"));
+            let difference = describe("protects", &old.spec["protects"], &new.spec["protects"]);
+            changes.push(format!("it narrows or changes protects: {difference}"));
         }
         if depends_on_conditions(new, part) {
             for added in new.conditions().filter(|own| old.conditions().all(|given| given != *own))

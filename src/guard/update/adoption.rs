@@ -3,6 +3,7 @@
 //! That follows a deletion that orphans the pods, `kubectl replace --force`, and a change of the workload's kind.
 
 use super::change::Change;
+use super::declared::declared_engine;
 use super::harm::Harm;
 use super::image;
 use super::successor::has_name_of_claim;
@@ -13,7 +14,7 @@ use crate::guard::deletion;
 use crate::guard::policy::Reason;
 use crate::model::assessment::is_cache;
 use crate::model::inventory::{
-    DataLayout, EngineFacts, Image, Inventory, Pod, Quorum, by_image, to_u32,
+    DataLayout, EngineFacts, Image, Inventory, Pod, Quorum, SharedStr, by_image, to_u32,
 };
 
 /// What is known of the database that has the data now.
@@ -50,7 +51,7 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
 
     let mut harms = Vec::from_iter(lost_quorum(&predecessor, new));
     if let Some(running) = predecessor.image.filter(|running| *running != layout.image()) {
-        let upgrade = Upgrade { engine, from: None, to: None, old: new, new };
+        let upgrade = Upgrade { engine, from: None, to: None, old: new, new, charts: [None, None] };
         harms.extend(image::of_workload(upgrade, Image(running), Image(layout.image())));
     }
 
@@ -59,6 +60,31 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
         "spec.template, apart from the image and the claims".to_owned(),
     ]));
     harms
+}
+
+/// If a workload of another kind or name mounts all claims of a database's workload, returns the old one with its pods.
+/// That can be judged as an update.
+pub(crate) fn as_update(old: &Object, new: &Object) -> Option<Object> {
+    let (before, after) = DataLayout::of(old).zip(DataLayout::of(new))?;
+    let claims = before.shared_claims();
+    let keeps_claims = before.claim_templates().next().is_none()
+        && !claims.is_empty()
+        && claims.is_subset(&after.shared_claims());
+    if !keeps_claims || declared_engine(old, None).is_none() {
+        return None;
+    }
+
+    let mut value = old.value().clone();
+    value["spec"]["template"]["spec"] = new.value()["spec"]["template"]["spec"].clone();
+    value["metadata"]["annotations"] = new.value()["metadata"]["annotations"].clone();
+    Some(Object::new(value).ok()?.in_namespace(&old.reference().namespace))
+}
+
+/// Returns the warning about a workload that takes the claims of another.
+pub(crate) fn handover(new: &Object) -> Harm {
+    Harm::intent(format!("replaces it with {}, on the same claims", new.reference())).with_safe_way(
+        "stop the old server first, because two servers on one volume corrupt the data",
+    )
 }
 
 /// Whether a workload has a claim of this name, at whatever size it is scaled to later.
@@ -94,12 +120,7 @@ fn of_pods<'i>(change: &Change<'i>, new: &Object) -> Option<Predecessor<'i>> {
     Some(Predecessor {
         engine: engine_of(working, inventory)?,
         image: working.server().map(|(_, image)| image),
-        claims: pods
-            .iter()
-            .flat_map(|pod| {
-                pod.claims.iter().map(crate::model::inventory::cache::intern::SharedStr::as_str)
-            })
-            .collect(),
+        claims: pods.iter().flat_map(|pod| pod.claims.iter().map(SharedStr::as_str)).collect(),
         running: to_u32(pods.len()),
     })
 }
@@ -109,13 +130,13 @@ fn of_claims<'i>(change: &Change<'i>, new: &Object) -> Option<Predecessor<'i>> {
     let departed =
         change.inventory.departed_in(&change.subject.namespace).iter().find(|departed| {
             departed.resource.name == change.subject.name
-                || departed.claims.iter().any(|(claim, _)| would_mount(new, claim))
+                || departed.all_claims().any(|claim| would_mount(new, claim))
         })?;
 
     Some(Predecessor {
         engine: departed.annotations["firebreak.dev/database"].as_str()?,
         image: departed.image.as_deref(),
-        claims: departed.claims.iter().map(|(claim, _)| claim.as_str()).collect(),
+        claims: departed.all_claims().collect(),
         running: 0,
     })
 }

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::harm::Harm;
 use super::version::Upgrade;
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef, namespace_or_default};
 use crate::guard::policy::Reason;
 use crate::model::assessment::is_cache;
 use crate::model::inventory::{
-    DataLayout, Image, Inventory, Origin, Quorum, RELEASE_KINDS, Version, by_image,
+    DataLayout, EngineFacts, Image, Inventory, Origin, Quorum, RELEASE_KINDS, Version, by_image,
 };
 
 /// A database that an object declares. What is `None` is unknown.
@@ -18,12 +18,24 @@ struct Holding {
     has_volume: Option<bool>,
     claims: BTreeSet<String>,
     version: Option<Version>,
+    /// The name and the version of its chart.
+    chart: Option<(String, String)>,
     has_backups: Option<bool>,
     size: Option<u32>,
     needs_majority: bool,
 }
 
 impl Holding {
+    /// Returns the version of its chart, if that is named after its engine.
+    fn engine_chart_version(&self) -> Option<Version> {
+        let (name, version) = self.chart.as_ref()?;
+        if name.starts_with(EngineFacts(&self.engine).base_name()) {
+            Version::parse(version)
+        } else {
+            None
+        }
+    }
+
     fn has_data(&self) -> bool {
         self.has_volume != Some(false) && !is_cache(&self.engine)
     }
@@ -53,13 +65,14 @@ fn holdings(object: &Object, inventory: &Inventory) -> BTreeMap<String, Holding>
             } else {
                 None
             },
+            chart: declared.chart.clone(),
             has_backups: declared.has_backups.value,
             size: declared.size.value,
             needs_majority: declared.needs_majority,
         };
         holdings.insert(declared.group.unit.to_string(), holding);
     }
-    for (id, group) in inventory.groups() {
+    for (id, group) in inventory.groups_in(namespace_or_default(&reference.namespace)) {
         if group.kind != reference.kind || group.name != reference.name || inventory.is_implied(id)
         {
             continue;
@@ -82,7 +95,7 @@ fn holdings(object: &Object, inventory: &Inventory) -> BTreeMap<String, Holding>
 }
 
 /// Returns the inventory of one object, as if it ran as it is written.
-pub(super) fn alone(object: &Object) -> Inventory {
+pub(crate) fn alone(object: &Object) -> Inventory {
     Inventory::from_objects(std::slice::from_ref(object), Origin::Manifests)
 }
 
@@ -131,7 +144,29 @@ fn of_data(before: &Holding, after: &Holding, old: &Object, new: &Object) -> Opt
     {
         return Some(Harm::lost_volume("gives other claims to", engine));
     }
-    Upgrade { engine, from: before.version, to: after.version, old, new }.harm()
+
+    let charts = [before, after].map(Holding::engine_chart_version);
+    let upgrade = Upgrade { engine, from: before.version, to: after.version, old, new, charts };
+    upgrade.harm().or_else(|| of_chart(before, after))
+}
+
+/// A chart's templates decide on the image, the claims and the paths, and firebreak has seen those of neither version.
+fn of_chart(before: &Holding, after: &Holding) -> Option<Harm> {
+    let (name, from) = before.chart.as_ref()?;
+    let (_, to) = after.chart.as_ref()?;
+    if from == to {
+        return None;
+    }
+
+    let [from, to] = [from, to].map(|version| if version.is_empty() { "any" } else { version });
+    let effect = format!(
+        "moves the chart {name} from version {from} to {to}, and firebreak has not checked what that does to its {} database",
+        before.engine
+    );
+    let harm = Harm::unchecked(vec!["the templates of its chart".to_owned()], effect);
+    Some(harm.with_safe_way(
+        "to have it checked, render both versions, and give the old output to `firebreak check --base`",
+    ))
 }
 
 fn of_size(before: &Holding, after: &Holding, is_chart: bool) -> Option<Harm> {
@@ -168,4 +203,12 @@ pub(super) fn backups_stopped(engine: &str, cause: Option<&str>) -> Harm {
         format!("stops the backups of its {engine} database{cause}"),
         "keep its backup settings until something else has taken a backup of it",
     )
+}
+
+/// Returns the harm of removing the object that declares a Secret which backups need.
+pub(crate) fn backups_without_secret(engine: &str, secret: &str, removed: &ObjectRef) -> Harm {
+    let cause = format!("it removes {removed}, and they still need the Secret {secret}");
+    let harm = backups_stopped(engine, Some(&cause))
+        .with_safe_way("keep that Secret, or give the backups another one in the same commit");
+    Harm { always_fails_gate: true, ..harm }
 }

@@ -121,7 +121,7 @@ impl Subject<'_> {
                 continue;
             }
 
-            let upgrade = Upgrade { engine: self.engine, from, to, old, new };
+            let upgrade = Upgrade { engine: self.engine, from, to, old, new, charts: [None, None] };
             if let Some((from, to)) = Image::of_value(before).zip(Image::of_value(after)) {
                 harms.extend(image::harms(upgrade, from, to));
             } else if let Some(harm) = upgrade.harm() {

@@ -42,8 +42,11 @@ use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
 use change::Change;
 
+pub(crate) use adoption::{as_update, handover};
 pub(crate) use confirmation::CONFIRM_UPDATE;
-pub(crate) use declared::{declared_engine, declared_harms, is_release};
+pub(crate) use declared::{
+    alone, backups_without_secret, declared_engine, declared_harms, is_release,
+};
 pub(crate) use harm::Harm;
 pub(crate) use restart::RESTARTED_AT;
 pub(crate) use version::CONFIRM_VERSION;

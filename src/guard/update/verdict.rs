@@ -95,9 +95,19 @@ impl<'a> Case<'a> {
         (id.map(|(id, _)| id), Cow::Owned(declared))
     }
 
+    /// Returns the database of a commit's object, if firebreak cannot tell from manifests which pods it would have.
+    fn declared_database(self) -> Option<&'a Group> {
+        if self.author != Author::Commit {
+            return None;
+        }
+        let object = self.request.object.as_ref()?.reference();
+        let mut declared = self.inventory.declared().iter();
+        declared.find(|declared| declared.object == *object).map(|declared| &declared.group)
+    }
+
     fn weigh(self, harm: &Harm) -> Weighed<'_> {
         let (id, inventory) = self.database_of(harm);
-        let group = id.map(|id| inventory.group(id));
+        let group = id.map(|id| inventory.group(id)).or_else(|| self.declared_database());
         let mut rules: Vec<(&str, Enforcement)> =
             group.iter().flat_map(|group| self.policies.update_rules(group, &inventory)).collect();
         let policies = rules.iter().map(|(name, _)| (*name).to_owned()).collect();

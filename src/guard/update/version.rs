@@ -18,6 +18,8 @@ pub(super) struct Upgrade<'a> {
     pub(super) to: Option<Version>,
     pub(super) old: &'a Object,
     pub(super) new: &'a Object,
+    /// The versions of its chart, if that is named after its engine.
+    pub(super) charts: [Option<Version>; 2],
 }
 
 impl Upgrade<'_> {
@@ -161,11 +163,8 @@ impl Upgrade<'_> {
                     && self.adds(&["latest"]);
                 let what =
                     format!("the chart of its {engine} database, whose image is not pinned,");
-                (
-                    what,
-                    chart_version(self.old, engine),
-                    chart_version(self.new, engine).filter(|_| !is_latest),
-                )
+                let [from, to] = self.charts;
+                (what, from, to.filter(|_| !is_latest))
             }
             (from, to) => (format!("its {engine} database"), from, to),
         };
@@ -213,14 +212,4 @@ fn moved(what: &str, from: &str, to: String, is_downgrade: bool) -> Harm {
         way_past: WayPast::Version(to),
         ..Harm::surprise(Reason::MajorVersionChanged, effect, safe_way)
     }
-}
-
-/// Returns the version of the chart that a release installs, if that is named after the engine.
-fn chart_version(release: &Object, engine: &str) -> Option<Version> {
-    let spec = &release.value()["spec"];
-    let mut charts =
-        [&spec["chart"]["spec"], &spec["source"], &spec["sources"][0], spec].into_iter();
-    let chart = charts
-        .find(|chart| chart["chart"].as_str().is_some_and(|name| name.starts_with(engine)))?;
-    Version::parse(chart["version"].as_str().or(chart["targetRevision"].as_str())?)
 }

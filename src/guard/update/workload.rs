@@ -187,6 +187,7 @@ impl<'r, 'c> Rollout<'r, 'c> {
         }
 
         let upgrade = Upgrade {
+            charts: [None, None],
             engine: self.affected.database.engine(),
             from: None,
             to: None,

@@ -65,13 +65,14 @@ pub(crate) use database::{Family, Image, SafeUpgrades, Version, parse_major_mino
 pub(crate) use database::{FamilyKind, ROLE_LABEL, engines};
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, Quorum, Writer};
-pub(crate) use manifests::declared::Declared;
+pub(crate) use manifests::declared::{Declared, mentions_database};
 pub(crate) use manifests::definition::{ACCEPT_RISK, Definition};
 pub(crate) use manifests::expand::MAX_EXPANDED_PODS;
-pub(crate) use manifests::helm::{RELEASE_CONTENTS, RELEASE_KINDS, flux_release_name};
+pub(crate) use manifests::helm::{RELEASE_CONTENTS, RELEASE_KINDS, flux_release_name, is_rendered};
 pub(crate) use manifests::helm_values::{HelmValues, ValuesLayer};
 pub(crate) use manifests::planned_backups::PlannedBackups;
 pub(crate) use manifests::planned_backups::{BackupLink, PlannedBackup};
+pub(crate) use manifests::secrets::{declared_secret_name, is_about_backups};
 pub(crate) use objects::budget::DisruptionBudget;
 pub(crate) use objects::budget::PdbSpec;
 pub(crate) use objects::claims::quantity_bytes;
@@ -193,6 +194,7 @@ struct Resources {
     other_policy_api: Option<&'static str>,
     declared: manifests::declared::Declarations,
     planned_backups: manifests::planned_backups::PlannedBackups,
+    secrets: Arc<manifests::secrets::Secrets>,
     referenced_objects: Arc<ReferencedObjects>,
     /// The user's own DatabaseProfiles.
     profiles: Vec<Arc<Profile>>,
@@ -214,8 +216,9 @@ impl Inventory {
             store.volume_requests = manifests::volume_requests::VolumeRequests::of(objects);
         }
         let unlistable = UnlistableKinds::default();
-        cache::build::inventory(&World::new(&store, origin, &unlistable), referenced)
-            .with_history(objects)
+        let world = World::new(&store, origin, &unlistable);
+        let inventory = cache::build::inventory(&world, referenced).with_history(objects);
+        if origin == Origin::Manifests { inventory.with_secrets(objects.iter()) } else { inventory }
     }
 
     /// Creates the inventory of a cluster that has not been listed yet, or whose cache is stale.

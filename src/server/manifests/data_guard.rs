@@ -15,7 +15,7 @@ use crate::operators::{BackupPlugin, DatabaseOperator};
 use crate::server::webhook::mutation::CONFIRM_PATH;
 
 /// Name of both configurations.
-pub(crate) const NAME: &str = "firebreak-data";
+pub(crate) const NAME: &str = crate::api::installation::DATA_GUARD_NAME;
 
 const TIMEOUT_SECONDS: u32 = 3;
 

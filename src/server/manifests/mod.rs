@@ -18,12 +18,9 @@ mod user_roles;
 
 use serde_json::{Value, json};
 
+pub(crate) use crate::api::installation::{NAME, PODS_GUARD_NAME};
 use crate::base::gitops::SYNC_WAVE;
 
-/// Name of most of firebreak's objects in a cluster.
-pub(crate) const NAME: &str = "firebreak";
-/// Name of the webhook configuration of the guard on pods.
-pub(crate) const PODS_GUARD_NAME: &str = "firebreak-deletions";
 /// Namespace that firebreak runs in.
 pub(crate) const NAMESPACE: &str = crate::admit::DEFAULT_NAMESPACE;
 

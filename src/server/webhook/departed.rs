@@ -127,6 +127,7 @@ fn departed(record: &DatabaseRecord, claims: &[Object], inventory: &Inventory) -
     };
     Departed {
         image: None,
+        retained_claims: Vec::new(),
         labels: record
             .resource()
             .map_or(json!({}), |own| own.value()["metadata"]["labels"].clone()),

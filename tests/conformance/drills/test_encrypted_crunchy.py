@@ -40,7 +40,8 @@ def create_database(namespace: Namespace) -> None:
 
     resource = yaml.safe_load((HERE / "crunchy.yaml").read_text().replace("NAMESPACE", namespace.name))
     settings = resource["spec"]["backups"]["pgbackrest"]
-    settings["configuration"].append({"secret": {"name": "key"}})
+    # The Job of an in-place restore mounts each entry twice, which Kubernetes refuses if that names its paths.
+    settings["configuration"] = [{"secret": {"name": "s3"}}, {"secret": {"name": "key"}}]
     settings["global"]["repo1-cipher-type"] = "aes-256-cbc"
     until("the database", lambda: namespace.kubectl("apply", "--filename=-", stdin=json.dumps(resource)))
 

@@ -1,4 +1,4 @@
-"""Measures the CPU time of `check`: for one file among 10,000, ten times the overlays, and one changed application."""
+"""Measures the CPU time of `check`: one file among 10,000, ten times the overlays, and a gate on ten times the applications."""
 
 import json
 import subprocess
@@ -10,7 +10,7 @@ from harness.node import Object
 from harness.programs import current
 
 APPLICATIONS = 2000
-RENDERED_APPLICATIONS = 200
+FLUX = "kustomize.toolkit.fluxcd.io/v1"
 DATABASE: Object = {"apiVersion": CNPG, "kind": "Cluster", "metadata": {"name": "orders"}, "spec": {"instances": 3}}
 CHAOS: Object = {
     "apiVersion": "chaos-mesh.org/v1alpha1",
@@ -72,29 +72,23 @@ def deployment(replicas: int) -> Object:
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
 
 
-def one_application(root: Path) -> dict[str, tuple[float, float]]:
-    """Every tenth application has a database, and every second of those has chaos on it."""
+def gate(root: Path, count: int) -> float:
+    """Flux deploys each application, and every fifth has a database. The change removes one of those."""
     service: Object = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}}
-    for index in range(RENDERED_APPLICATIONS):
+    for index in range(count):
         files = {"web.yaml": deployment(3), "service.yaml": {**service, "spec": {"selector": {"app": "web"}}}}
-        if index % 10 == 0:
+        if index % 5 == 0:
             files["orders.yaml"] = DATABASE
-        if index % 20 == 0:
-            files["kill.yaml"] = CHAOS
-        images = [{"name": "example/web", "newTag": f"1.{index}"}]
-        files["kustomization.yaml"] = {"namespace": f"team-{index}", "resources": list(files), "images": images}
         for name, content in files.items():
-            write(root / f"apps/app-{index}/{name}", content)
+            metadata = {**content["metadata"], "namespace": f"team-{index}"}
+            write(root / f"apps/app-{index}/{name}", {**content, "metadata": metadata})
+
+        sync: Object = {"apiVersion": FLUX, "kind": "Kustomization", "metadata": {"name": f"app-{index}"}}
+        write(root / f"clusters/main/app-{index}.yaml", {**sync, "spec": {"path": f"apps/app-{index}", "prune": True}})
     commit(root)
-    whole = least_cpu(root, ["."], 1)
-    times = {}
-    for label, index in {"an application": 1, "an application with a database and chaos": 0}.items():
-        file = root / f"apps/app-{index}/web.yaml"
-        write(file, deployment(4))
-        gate = least_cpu(root, [".", "--base=HEAD"], 2, "untouched by the change")
-        times[f"all 200 applications, and a change of {label}"] = (whole, gate)
-        write(file, deployment(3))
-    return times
+
+    (root / "apps/app-0/orders.yaml").unlink()
+    return least_cpu(root, [".", "--base=HEAD"], 3, "DeletionUnconfirmed")
 
 
 if __name__ == "__main__":
@@ -102,6 +96,6 @@ if __name__ == "__main__":
         for label, (few, many) in {
             "one file, alone and among 10,000": one_file(Path(scratch, "files")),
             "10 and 100 overlays": (overlays(Path(scratch, "few"), 10), overlays(Path(scratch, "many"), 100)),
-            **one_application(Path(scratch, "applications")),
+            "a gate on 300 and 3,000 applications": (gate(Path(scratch, "small"), 300), gate(Path(scratch, "large"), 3000)),
         }.items():
             print(f"{label}: {few:.3f} s and {many:.3f} s, {many / few:.2f}x")

@@ -4,4 +4,4 @@ mod basis;
 pub(crate) mod deep_rules;
 pub(crate) mod demo;
 mod gate;
-pub(crate) mod untouched;
+pub(crate) mod shared_renders;

@@ -539,6 +539,35 @@ spec:
                     maxItems: 64
                     minItems: 1
                     type: array
+                  except:
+                    description: >-
+                      Databases that the policy does not protect, although they match. Other policies
+                      still protect them.
+                    items:
+                      description: A database that a policy leaves out for good.
+                      properties:
+                        name:
+                          description: Name of the database, as `firebreak databases` shows it.
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: Namespace of the database.
+                          maxLength: 63
+                          minLength: 1
+                          type: string
+                        reason:
+                          description: Why it needs no protection by this policy.
+                          maxLength: 1024
+                          minLength: 1
+                          type: string
+                      required:
+                      - name
+                      - namespace
+                      - reason
+                      type: object
+                    maxItems: 256
+                    type: array
                   namespaces:
                     description: |-
                       Namespaces of the workload or database: a list of names, or a label selector. Defaults to all

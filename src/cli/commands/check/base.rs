@@ -3,11 +3,10 @@
 use std::path::Path;
 
 use super::{CheckArgs, CheckRun, VerdictArgs};
-use crate::cli::commands::review::git::resolve_commit;
-use crate::cli::inputs::manifest::ManifestReader;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::project::Project;
-use crate::cli::inputs::repository::revision::{Checkout, merge_base};
+use crate::cli::inputs::repository::git::{merge_base, resolve_commit};
+use crate::cli::inputs::repository::revision::Checkout;
 
 pub(super) struct Base {
     pub(super) checkout: Checkout,
@@ -27,7 +26,7 @@ impl Base {
         given: &CheckArgs,
         run: &mut CheckRun,
     ) -> anyhow::Result<Self> {
-        let checkout = Checkout::of(revision)?;
+        let checkout = Checkout::of(revision, &given.paths)?;
         let project = given.project.load_at(&checkout);
         let earlier = project.clone().unwrap_or_default();
         let own = &given.verdict_args;
@@ -53,18 +52,6 @@ impl Base {
             world: if names_cluster { own.inputs.meant.world.clone() } else { earlier.world },
             policies: if own.policy.is_empty() { earlier.policies } else { own.policy.clone() },
         })
-    }
-
-    /// Narrows `run` to the namespaces that the change can bear on.
-    pub(super) fn leave_out_untouched(&self, run: &mut CheckRun) -> anyhow::Result<()> {
-        let args = &mut run.args;
-        let project = run.project.file.iter().map(|file| file.display().to_string()).collect();
-        let settings = [project, args.policy.clone()].concat();
-        let namespace = args.inputs.default_namespace()?;
-        let reader = ManifestReader::with_namespace(&namespace);
-        let (repository, world) = (&mut args.repository, &args.inputs.meant.world);
-        self.checkout.leave_out_untouched(repository, &reader, &self.paths, world, &settings);
-        Ok(())
     }
 
     /// Reads the base's version of these policies.

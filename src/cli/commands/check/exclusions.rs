@@ -4,10 +4,11 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::base::object::short_list;
+use crate::base::source::normalize;
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::project::Project;
 use crate::cli::inputs::repository::recognize::looks_like_manifest;
-use crate::cli::inputs::repository::walk::{Excludes, PathFilter, normalize};
+use crate::cli::inputs::repository::walk::{Excludes, PathFilter};
 
 /// The patterns of a project file.
 pub(super) struct Exclusions {

@@ -5,13 +5,14 @@ use std::io::Write;
 
 use serde::Serialize;
 
-use super::verdicts::{CheckOutput, LocatedVerdict};
-use crate::cli::inputs::location::SourceLocation;
+use super::verdicts::CheckOutput;
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::formats::entry::verdict_text;
 use crate::cli::report::formats::location::RepoRoot;
 use crate::cli::report::formats::{Findings, ReportEntry};
 use crate::cli::report::{self, CheckReport, VERSION};
+use crate::gate::Finding;
 
 /// The JSON report. [`CheckReport`] is released, and so gets no new field.
 #[derive(Serialize)]
@@ -79,7 +80,7 @@ impl CheckOutput {
         let unprotected = unprotected.map(|it| (key(&it.source, &it.object.name), it));
         let unprotected: BTreeMap<_, _> = unprotected.collect();
         let judged = self.judged.iter().map(|judged| {
-            let LocatedVerdict { source, verdict, .. } = judged;
+            let Finding { source, verdict, .. } = judged;
             let location = (source.file.clone(), source.line);
             let positions = self.loaded.places.get(&location);
             let entry = ReportEntry {

@@ -1,4 +1,4 @@
-//! `check --base`: judges a change, so that only what it makes worse fails.
+//! `check --base`: reads both sides of a change, and hands their worlds to the gate.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -7,22 +7,21 @@ use jiff::Timestamp;
 
 use super::base::Base;
 use super::merge::keep_best_informed;
-use super::old_findings::applied_more_often;
-use super::removals::Revisions;
 use super::verdicts::{CheckOutput, ClusterVerdicts};
 use super::{CheckRun, VerdictArgs};
 use crate::admit::admit;
-use crate::base::object::{ObjectRef, short_list};
+use crate::base::source::SourceLocation;
 use crate::cli::commands::risks::{NewRisks, RiskChange};
 use crate::cli::inputs::ClusterInputs;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
-use crate::cli::inputs::manifest::ManifestReader;
+use crate::cli::inputs::location::InputFailure;
+use crate::cli::inputs::manifest::{Manifest, ManifestReader};
 use crate::cli::inputs::policies::PolicyOverride;
+use crate::cli::inputs::policy_candidates::Candidate;
 use crate::cli::inputs::repository::RepositoryObjects;
-use crate::cli::inputs::repository::clusters::ClusterIdentity;
-use crate::cli::inputs::repository::pruning::Placed;
-use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::footer;
+use crate::gate::{
+    self, AppliedPolicy, ClusterIdentity, Commit, Judgement, Known, Placed, Revision, World,
+};
 
 /// The base revision, and its verdicts under its own policies.
 pub(super) struct Gate<'g> {
@@ -35,15 +34,9 @@ pub(super) struct Gate<'g> {
     pub(super) clusters: Vec<ClusterVerdicts>,
     /// The world and the policies of the base, if the change gives it others.
     own_worlds: Option<Vec<ClusterVerdicts>>,
-    /// The objects that the change has more deployers or overlays apply than before.
-    pub(super) applied_more: BTreeSet<ObjectRef>,
     /// One time for both revisions, so that no age seems to have grown with the change.
     clock: Timestamp,
     remarks: Vec<String>,
-}
-
-pub(super) fn identities(clusters: &[ClusterVerdicts]) -> Vec<&ClusterIdentity> {
-    clusters.iter().map(|cluster| &cluster.identity).collect()
 }
 
 impl<'g> Gate<'g> {
@@ -63,7 +56,6 @@ impl<'g> Gate<'g> {
             overrides: PolicyOverride::default(),
             clusters: Vec::new(),
             own_worlds: None,
-            applied_more: BTreeSet::new(),
             clock: args.inputs.now.unwrap_or_else(Timestamp::now),
             remarks: Vec::new(),
         };
@@ -123,89 +115,158 @@ impl<'g> Gate<'g> {
         clusters.into_iter().map(judge).collect()
     }
 
-    /// Returns the clusters of the base that stand for one of the change, each with its own world and policies.
-    pub(super) fn worlds_of(
-        &self,
-        cluster: &ClusterIdentity,
-        own: &[&ClusterIdentity],
-    ) -> Vec<&ClusterVerdicts> {
-        let worlds = self.own_worlds.as_deref().unwrap_or(&self.clusters);
-        let positions = cluster.counterparts(own, &identities(worlds));
-        positions.into_iter().map(|position| &worlds[position]).collect()
+    /// Returns a cluster as the gate takes it.
+    fn world<'w>(&self, cluster: &'w ClusterVerdicts) -> World<'w> {
+        let locate = |manifest: &Manifest| {
+            let mut source = SourceLocation::from(manifest);
+            self.base.checkout.rename(&mut source.file);
+            source
+        };
+        let applied = |candidate: &'w Candidate| {
+            let metadata = &candidate.object.value()["metadata"];
+            let mut manifests = cluster.policy_files.manifests().iter();
+            let manifest =
+                manifests.find(|manifest| manifest.object.value()["metadata"] == *metadata);
+            let source = manifest.map_or_else(|| self.project_location(), locate);
+            AppliedPolicy { located: (&candidate.object, source), source: candidate.source }
+        };
+
+        let written = cluster.written.manifests().iter();
+        World {
+            identity: &cluster.identity,
+            inventory: &cluster.loaded.inventory,
+            declared: cluster.declared.as_ref(),
+            policies: &cluster.rules.set,
+            applied: cluster.selection.applied().map(applied).collect(),
+            written: written.map(|manifest| (&manifest.object, locate(manifest))).collect(),
+            unrelaxed: &cluster.selection.unrelaxed,
+            verdicts: &cluster.judged,
+            now: cluster.loaded.now,
+        }
     }
 
-    pub(super) fn judge(mut self, overrides: &PolicyOverride) -> anyhow::Result<CheckOutput> {
+    fn worlds<'w>(&self, clusters: &'w [ClusterVerdicts]) -> Vec<World<'w>> {
+        clusters.iter().map(|cluster| self.world(cluster)).collect()
+    }
+
+    fn base_revision(&self) -> Revision<'_> {
+        Revision {
+            name: &self.base.checkout.name,
+            objects: &self.objects.placed,
+            worlds: self.worlds(&self.clusters),
+            own_worlds: self.own_worlds.as_deref().map(|clusters| self.worlds(clusters)),
+            unread: self.objects.unread().collect(),
+            has_snapshot: !self.base.world.is_empty(),
+            reason: self
+                .base
+                .project
+                .as_ref()
+                .and_then(|project| project.relaxed_because.as_deref()),
+        }
+    }
+
+    pub(super) fn judge(self, overrides: &PolicyOverride) -> anyhow::Result<CheckOutput> {
         let CheckRun { args, paths, .. } = self.run;
         let mut objects = args.inputs.read_repository(&args.repository, paths)?;
-        self.applied_more = applied_more_often(&self.objects.placed, &objects.placed);
         let risks = self.new_risks(&objects, overrides)?;
-        let inputs = args.inputs.load_clusters(
-            &mut objects,
-            paths,
-            &args.user(),
-            overrides.read_options(),
-        )?;
-        let mut clusters = self.judge_change(inputs, overrides)?;
-        let own: Vec<ClusterIdentity> = identities(&clusters).into_iter().cloned().collect();
-        let own: Vec<&ClusterIdentity> = own.iter().collect();
+        let options = overrides.read_options();
+        let inputs = args.inputs.load_clusters(&mut objects, paths, &args.user(), options)?;
+
+        let before = self.base_revision();
+        let known = Known::new(&before, &objects.placed);
+        let identities: Vec<ClusterIdentity> =
+            inputs.iter().map(|cluster| cluster.identity.clone()).collect();
+        let identities: Vec<&ClusterIdentity> = identities.iter().collect();
+        let mut clusters = self.judge_objects(inputs, overrides, &known, &identities)?;
         let mut old = self.take_old_failures(&mut clusters, &objects.undeployed)?;
-        let weakened = self.weakened(&clusters, &objects)?;
         for cluster in &mut clusters {
-            old.extend(self.take_old_verdicts(cluster, &own));
+            old.extend(self.take_old_verdicts(&known, cluster, &identities));
         }
-        self.remarks.extend(self.new_permissions(&objects.placed));
-        let mut revisions = Revisions {
-            name: self.base.checkout.name.clone(),
-            broken: self.newly_broken(&objects, &clusters[0]),
-            head: std::mem::take(&mut objects.placed),
-            profiles: overrides.profiles().to_vec(),
-            base: std::mem::take(&mut self.objects),
-        };
-        let unrendered = revisions.base.unrendered.clone();
-        // What is still not rendered is reported once, as an input of the change.
-        let place = |input: &Unrendered| self.base.checkout.place_of(&input.file);
-        revisions
-            .base
-            .unrendered
-            .retain(|old| objects.unrendered.iter().all(|new| place(new) != place(old)));
-        if revisions.removes_anything() {
-            revisions.head.extend(self.added_elsewhere()?);
-        }
-        let has_cluster = !args.inputs.meant.is_absent()?;
-        let (of_data, failure) =
-            revisions.judge(&self.clusters, &clusters, has_cluster, &mut self.remarks);
+
+        let (judgement, doubt) = self.compare(&before, &objects, &clusters, overrides)?;
         let mut output = CheckOutput::of(clusters, objects);
-        output.add_findings(weakened.into_iter().chain(of_data).collect());
+        output.add_findings(judgement.findings);
+        output.loaded.failures.extend(doubt);
+
+        let name = &self.base.checkout.name;
         output.notes.extend(self.base.lag_note());
-        output.loaded.failures.extend(failure);
-        output.remarks.append(&mut self.remarks);
-        self.report_unrendered(&unrendered, &mut output)?;
-        output.remarks.extend(footer::known_line(&self.base.checkout.name, &old));
+        output.remarks.extend(self.remarks.iter().cloned().chain(self.newly_accepted_risks()));
+        output.remarks.extend(footer::known_line(name, old.len()));
         output.remarks.extend(risks.remarks.clone());
+        output.remarks.extend(judgement.remarks);
+        self.report_unread(&mut output)?;
         output.risks = Some(risks);
-        output.base = Some(self.base.checkout.name);
+        output.base = Some(name.clone());
         Ok(output)
     }
 
-    fn judge_change(
+    /// Judges each object of the change by itself, in its own world and in that of the base.
+    fn judge_objects(
         &self,
         inputs: Vec<ClusterInputs>,
         overrides: &PolicyOverride,
+        known: &Known<'_>,
+        identities: &[&ClusterIdentity],
     ) -> anyhow::Result<Vec<ClusterVerdicts>> {
-        let args = &self.run.args;
-        let own: Vec<ClusterIdentity> =
-            inputs.iter().map(|cluster| cluster.identity.clone()).collect();
-        let own: Vec<&ClusterIdentity> = own.iter().collect();
         let mut clusters = Vec::new();
         for mut cluster in inputs {
             cluster.loaded.now = self.clock;
-            let worlds = self.worlds_of(&cluster.identity, &own);
-            clusters.push(args.judge(cluster, overrides, None, |context, request, now| {
-                self.judge_by_both(&worlds, context, request, now)
-            })?);
+            let worlds = known.worlds_of(&cluster.identity, identities);
+            clusters.push(self.run.args.judge(
+                cluster,
+                overrides,
+                None,
+                |context, request, now| known.judge_by_both(&worlds, context, request, now),
+            )?);
         }
         keep_best_informed(&mut clusters);
         Ok(clusters)
+    }
+
+    /// Returns what the gate finds, and the input that keeps it from knowing more.
+    fn compare(
+        &self,
+        before: &Revision<'_>,
+        objects: &RepositoryObjects,
+        clusters: &[ClusterVerdicts],
+        overrides: &PolicyOverride,
+    ) -> anyhow::Result<(Judgement, Option<InputFailure>)> {
+        let cluster = &self.run.args.inputs.meant;
+        let failures = &clusters[0].loaded.failures;
+        let broken = self.newly_broken(objects, failures);
+
+        let mut unread: Vec<String> =
+            objects.unrendered.iter().map(|input| input.file.clone()).collect();
+        unread.iter_mut().for_each(|file| self.base.checkout.rename(file));
+        let after = Revision {
+            name: "the change",
+            objects: &objects.placed,
+            worlds: self.worlds(clusters),
+            own_worlds: None,
+            unread: unread.iter().map(String::as_str).collect(),
+            has_snapshot: !cluster.world.is_empty(),
+            reason: self.run.project.relaxed_because.as_deref(),
+        };
+        let mut judgement = gate::judge(&Commit {
+            before,
+            after: &after,
+            added_elsewhere: &self.added_elsewhere(&objects.placed)?,
+            profiles: overrides.profiles(),
+            has_cluster: !cluster.is_absent()?,
+            has_failures: !failures.is_empty(),
+            broken,
+            project_file: self.project_location(),
+            project_findings: &self.weakened_project()?,
+        });
+
+        if let Some(hidden) = self.hidden_changes()? {
+            judgement.findings.retain(|other| other.verdict.subject != hidden.verdict.subject);
+            judgement.findings.push(hidden);
+        }
+        let doubt = broken.zip(judgement.doubt.take()).map(|(file, doubt)| {
+            InputFailure::at(SourceLocation { file: file.to_owned(), line: 1 }, doubt)
+        });
+        Ok((judgement, doubt))
     }
 
     fn new_risks(
@@ -224,61 +285,14 @@ impl<'g> Gate<'g> {
         NewRisks::of(change)
     }
 
-    /// Fails on each input that the change touches and that could not be rendered. The others get one line.
-    fn report_unrendered(
-        &self,
-        at_base: &[Unrendered],
-        output: &mut CheckOutput,
-    ) -> anyhow::Result<()> {
-        let mut untouched = Vec::new();
-        for input in &output.unrendered {
-            if output.loaded.failures.iter().any(|failure| failure.file == input.file) {
-                continue;
-            }
-            if self.base.checkout.touches(input, at_base)? {
-                let message =
-                    format!("the change touches this, and it was not judged: {}", input.problem);
-                output
-                    .loaded
-                    .failures
-                    .push(InputFailure::at(SourceLocation::without_line(&input.file), message));
-            } else {
-                untouched.push(input.file.as_str());
-            }
-        }
-        if !untouched.is_empty() {
-            output.remarks.push(format!(
-                "not rendered, and untouched by the change ({}): {}; leave out --base to see why",
-                untouched.len(),
-                short_list(untouched)
-            ));
-        }
-        Ok(())
-    }
-
-    /// Returns an input that only the change cannot read or render.
-    fn newly_broken(
-        &self,
-        objects: &RepositoryObjects,
-        cluster: &ClusterVerdicts,
-    ) -> Option<String> {
-        let unrendered = self.objects.unrendered.iter().map(|input| &input.file);
-        let failed = self.objects.set.failures.iter().map(|failure| &failure.file);
-        let earlier: Vec<_> =
-            unrendered.chain(failed).map(|file| self.base.checkout.place_of(file)).collect();
-        let unrendered = objects.unrendered.iter().map(|input| &input.file);
-        let failed = cluster.loaded.failures.iter().map(|failure| &failure.file);
-        unrendered
-            .chain(failed)
-            .find(|file| !earlier.contains(&self.base.checkout.place_of(file)))
-            .cloned()
-    }
-
     /// Returns the objects that are new outside the checked paths. A database may have moved there.
-    fn added_elsewhere(&self) -> anyhow::Result<Vec<Placed>> {
+    fn added_elsewhere(&self, head: &[Placed]) -> anyhow::Result<Vec<Placed>> {
         let checked: Vec<PathBuf> =
             self.base.paths.iter().filter_map(|path| Path::new(path).canonicalize().ok()).collect();
-        if checked.contains(&self.base.checkout.root) {
+        if checked.contains(&self.base.checkout.root)
+            || !self.base.checkout.is_of_commit()
+            || !gate::removes_anything(&self.objects.placed, head)
+        {
             return Ok(Vec::new());
         }
         let mut repository = self.run.args.repository.clone();

@@ -5,8 +5,7 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressStyle};
 use jiff::Timestamp;
 
-use super::old_findings::Behavior;
-use super::verdicts::{ClusterVerdicts, LocatedVerdict, missing_namespace};
+use super::verdicts::{ClusterVerdicts, missing_namespace};
 use super::{VerdictArgs, own_kinds};
 use crate::admit::Context;
 use crate::api::policy::GROUP;
@@ -21,6 +20,8 @@ use crate::cli::inputs::time::FileTime;
 use crate::cli::inputs::{ClusterInputs, InputRequest, LoadedInputs, is_ahead_of};
 use crate::cli::report::backup_defaults;
 use crate::cluster::k8s::probe_secrets;
+use crate::gate::unprotected;
+use crate::gate::{Behavior, Finding};
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::Reason;
 use crate::model::inventory::Inventory;
@@ -80,6 +81,9 @@ impl VerdictArgs {
             verdict
         });
         remarks.extend(selection.remarks());
+        if !identity.is_manual && selection.list_error.is_none() {
+            remarks.extend(unprotected(&loaded.inventory, &rules.set));
+        }
         Ok(ClusterVerdicts {
             identity,
             judged,
@@ -100,7 +104,7 @@ impl VerdictArgs {
         loaded: &mut LoadedInputs,
         remarks: &mut Vec<String>,
         judge: impl Fn(&InputRequest, &LoadedInputs) -> Verdict,
-    ) -> Vec<LocatedVerdict> {
+    ) -> Vec<Finding> {
         let bar = progress_bar(loaded.subjects.len());
         let subjects = std::mem::take(&mut loaded.subjects).into_iter();
         let judged = subjects.map(|subject| {
@@ -114,7 +118,7 @@ impl VerdictArgs {
                 self.repository.places_objects.then(|| Behavior::of(&subject.request, &verdict));
             // The assessment is large, and no report needs it.
             verdict.assessment = None;
-            LocatedVerdict { source: subject.source, verdict, behavior: behavior.flatten() }
+            Finding { source: subject.source, verdict, behavior: behavior.flatten() }
         });
         let judged = judged.collect();
         bar.finish_and_clear();

@@ -3,18 +3,19 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::NOT_EVALUATED;
-use super::verdicts::{CheckOutput, ClusterVerdicts, LocatedVerdict};
+use super::verdicts::{CheckOutput, ClusterVerdicts};
 use crate::base::advice::{Command, Destination};
 use crate::base::object::{ObjectRef, short_list};
+use crate::base::source::PolicySource;
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
-use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::backup_defaults::BackupPreview;
 use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::gate::Finding;
 use crate::guard::judge::Decision;
 
-fn place(judged: &LocatedVerdict) -> (String, usize, ObjectRef) {
+fn place(judged: &Finding) -> (String, usize, ObjectRef) {
     (judged.source.file.clone(), judged.source.line, judged.verdict.subject.clone())
 }
 
@@ -54,7 +55,7 @@ pub(super) fn keep_best_informed(clusters: &mut [ClusterVerdicts]) {
     }
 }
 
-fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<LocatedVerdict> {
+fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<Finding> {
     if let [only] = clusters {
         return std::mem::take(&mut only.judged);
     }
@@ -73,7 +74,7 @@ fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<LocatedVerdict> {
             names.push(cluster.identity.label());
         }
     }
-    let with_names = |(mut judged, names): (LocatedVerdict, Vec<&str>)| {
+    let with_names = |(mut judged, names): (Finding, Vec<&str>)| {
         judged
             .verdict
             .headline
@@ -136,7 +137,7 @@ impl CheckOutput {
         for line in &diagnostics {
             print_diagnostic(line);
         }
-        first.remarks.extend(objects.undeployed_line().into_iter().chain(objects.untouched_line()));
+        first.remarks.extend(objects.undeployed_line());
         let mut output = Self {
             command: "firebreak check",
             exempt: Command::default(),

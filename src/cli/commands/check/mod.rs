@@ -12,20 +12,8 @@ mod exclusions;
 mod base;
 mod gate;
 mod old_findings;
-mod self_allowed;
-mod permissions;
-mod redirected;
-mod weakened;
-mod weakened_installation;
+mod unread;
 mod weakened_project;
-mod weakened_world;
-mod causes;
-mod removals;
-mod removed_objects;
-mod removed_databases;
-mod commit_harms;
-mod removal_fallback;
-mod live_objects;
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -60,9 +48,10 @@ pub(crate) struct CheckArgs {
     /// Files or directories to check, or `-` for standard input. Accepts YAML, JSON, Lists,
     /// kustomizations and Helm charts. Defaults to the paths of the project file
     paths: Vec<String>,
-    /// Git revision to compare the files with, such as origin/main. Only what the change makes worse
-    /// fails the check. Also reports removed databases, new major versions, weakened policies and new risks
-    #[arg(long, value_name = "REVISION")]
+    /// What to compare the files with: a Git revision such as origin/main, or a directory or a file with their
+    /// earlier version. Only what the change makes worse fails the check. Also reports removed databases, new
+    /// major versions, weakened policies and new risks
+    #[arg(long, value_name = "BASE")]
     base: Option<String>,
     /// Print the policies instead of verdicts: which apply, with every default filled in, where each is
     /// from, and which are set aside
@@ -126,10 +115,7 @@ impl CheckArgs {
             return show_policies::write(&run, &overrides, out);
         }
         let mut output = match base {
-            Some(base) => {
-                base.leave_out_untouched(&mut run)?;
-                Gate::read(base, &run, &overrides)?.judge(&overrides)?
-            }
+            Some(base) => Gate::read(base, &run, &overrides)?.judge(&overrides)?,
             None => run.judge(&overrides)?,
         };
         output.destination = run.args.inputs.meant.live.destination();

@@ -4,7 +4,7 @@
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::advice::Destination;
 use crate::base::object::{Object, escape_to_one_line};
-use crate::cli::inputs::policy_candidates::PolicySource;
+use crate::base::source::PolicySource;
 use crate::cli::inputs::policy_files::PolicyFiles;
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::{InputRequest, LoadedInputs};

@@ -3,36 +3,27 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Write;
 
-use super::old_findings::Behavior;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::advice::{Command, Destination, advice, command};
 use crate::base::object::short_list;
+use crate::base::source::PolicySource;
 use crate::chaos::{Fault, Namespaces};
 use crate::cli::commands::risks::NewRisks;
 use crate::cli::inputs::LoadedInputs;
-use crate::cli::inputs::location::{PolicyOrigin, SourceLocation};
+use crate::cli::inputs::location::PolicyOrigin;
 use crate::cli::inputs::policies::ActivePolicies;
-use crate::cli::inputs::policy_candidates::PolicySource;
 use crate::cli::inputs::policy_files::PolicyFiles;
 use crate::cli::inputs::policy_selection::PolicySelection;
-use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::unrendered::Unrendered;
 use crate::cli::report::backup_defaults::{self, BackupPreview};
 use crate::cli::report::{Passes, Summary, footer};
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::style::Paint;
-use crate::guard::judge::{CANNOT_RUN, COULD_NOT_BE_JUDGED, Decision, Gap, Verdict};
+use crate::gate::{ClusterIdentity, Finding};
+use crate::guard::judge::{CANNOT_RUN, COULD_NOT_BE_JUDGED, Decision, Verdict};
 use crate::guard::policy::{Enforcement, Violation, did_you_mean, nearest};
 use crate::model::inventory::Inventory;
 use crate::run::{sanctioned, suite};
-
-/// A verdict and the location of its object.
-pub(in crate::cli::commands) struct LocatedVerdict {
-    pub(in crate::cli::commands) source: SourceLocation,
-    pub(in crate::cli::commands) verdict: Verdict,
-    /// What it does, if it is compared with another revision.
-    pub(super) behavior: Option<Behavior>,
-}
 
 /// Says so if an object matches no pods, and selects a namespace that the cluster lacks. That is no
 /// error, because the same change may add the namespace.
@@ -56,7 +47,7 @@ pub(super) fn missing_namespace(verdict: &Verdict, inventory: &Inventory) -> Opt
 /// The verdicts in one cluster.
 pub(in crate::cli) struct ClusterVerdicts {
     pub(in crate::cli::commands) identity: ClusterIdentity,
-    pub(in crate::cli::commands) judged: Vec<LocatedVerdict>,
+    pub(in crate::cli::commands) judged: Vec<Finding>,
     pub(in crate::cli::commands) previews: Vec<BackupPreview>,
     pub(in crate::cli::commands) loaded: LoadedInputs,
     /// The world of the inputs alone, if they declare a database that the cluster lacks.
@@ -80,7 +71,7 @@ pub(in crate::cli::commands) struct CheckOutput {
     pub(in crate::cli::commands) destination: Destination,
     pub(in crate::cli::commands) unrendered: Vec<Unrendered>,
     pub(in crate::cli) command: &'static str,
-    pub(in crate::cli::commands) judged: Vec<LocatedVerdict>,
+    pub(in crate::cli::commands) judged: Vec<Finding>,
     pub(in crate::cli::commands) previews: Vec<BackupPreview>,
     pub(in crate::cli::commands) loaded: LoadedInputs,
     /// The names of the policies of all clusters, and their origin.
@@ -107,7 +98,7 @@ pub(in crate::cli::commands) struct CheckOutput {
 impl CheckOutput {
     /// The user of `check` often does not apply the files, so that user's permissions would prove nothing.
     pub(super) fn unchecked_author(&self, paths: &[String]) -> Option<String> {
-        let is_experiment = |judged: &&LocatedVerdict| {
+        let is_experiment = |judged: &&Finding| {
             [sanctioned::KIND, suite::KIND].contains(&judged.verdict.subject.kind.as_str())
         };
         let experiments = self.judged.iter().filter(is_experiment);
@@ -133,7 +124,7 @@ impl CheckOutput {
             skipped: self.loaded.skipped.len(),
             ..Summary::default()
         };
-        for LocatedVerdict { verdict, .. } in &self.judged {
+        for Finding { verdict, .. } in &self.judged {
             summary.count(verdict);
             summary.partly_judged += usize::from(verdict.lacks_pods());
         }
@@ -141,8 +132,8 @@ impl CheckOutput {
     }
 
     /// Adds the findings of a comparison. They say more than the verdict on the same object alone.
-    pub(super) fn add_findings(&mut self, findings: Vec<LocatedVerdict>) {
-        let is_repeated = |judged: &LocatedVerdict| {
+    pub(super) fn add_findings(&mut self, findings: Vec<Finding>) {
+        let is_repeated = |judged: &Finding| {
             let verdict = &judged.verdict;
             let is_about_data = !verdict.violations.is_empty()
                 && verdict.violations.iter().all(Violation::is_about_deletion);
@@ -197,7 +188,7 @@ impl CheckOutput {
             let verdict = &judged.verdict;
             verdict.passed.is_none() && verdict.decision != Decision::Deny && !judged.is_unjudged()
         });
-        let has_warnings = |judged: &&LocatedVerdict| {
+        let has_warnings = |judged: &&Finding| {
             judged.verdict.decision == Decision::Warn || !judged.verdict.warnings.is_empty()
         };
         summary.warned = allowed.clone().filter(has_warnings).count();
@@ -206,14 +197,14 @@ impl CheckOutput {
         let others = self.diagnostics
             + self.remarks.iter().filter(|remark| remark.starts_with("warning: ")).count();
         let unjudged = |label: &'static str| {
-            let gaps = self.judged.iter().filter_map(LocatedVerdict::failing_gap);
+            let gaps = self.judged.iter().filter_map(Finding::failing_gap);
             (gaps.filter(|gap| gap.label() == label).count(), label)
         };
 
         // An object with a gap is counted by that.
         let mut passes = Passes::default();
-        for LocatedVerdict { verdict, .. } in &self.judged {
-            if let (Some(pass), None) = (verdict.passed, &verdict.gap) {
+        for Finding { verdict, .. } in &self.judged {
+            if let (Some(pass), None, None) = (verdict.passed, &verdict.gap, &self.base) {
                 passes.count(pass, &verdict.subject.kind);
             }
         }
@@ -257,7 +248,7 @@ impl CheckOutput {
                 judged.write_text(out, &self.exempt, &self.destination)?;
             }
 
-            let LocatedVerdict { source, verdict, .. } = judged;
+            let Finding { source, verdict, .. } = judged;
             if !verdict.unchecked_fields.is_empty() {
                 let fields = verdict.unchecked_fields.join(", ");
                 writeln!(out, "{}not checked in {}: {fields}", source.prefix(), verdict.subject)?;
@@ -287,7 +278,10 @@ impl CheckOutput {
         for remark in self.remarks.iter().chain(&self.notes) {
             writeln!(out, "{remark}")?;
         }
-        self.summary().passes.write(out)?;
+        // A comparison has judged the databases among these, and says so itself.
+        if self.base.is_none() {
+            self.summary().passes.write(out)?;
+        }
         writeln!(out, "{}", self.counts_line())?;
         if let Some(line) = self.gate_line() {
             writeln!(out, "{line}")?;
@@ -296,25 +290,10 @@ impl CheckOutput {
     }
 }
 
-impl LocatedVerdict {
-    /// Returns a verdict on something other than chaos.
-    pub(super) fn at(source: SourceLocation, verdict: Verdict) -> Self {
-        Self { source, verdict, behavior: None }
-    }
-
+impl Finding {
     fn is_policy(&self) -> bool {
         let subject = &self.verdict.subject;
         subject.group == GROUP && [POLICY, EXEMPTION].contains(&subject.kind.as_str())
-    }
-
-    pub(super) fn is_unjudged(&self) -> bool {
-        self.verdict.lacks_pods() || self.failing_gap().is_some()
-    }
-
-    /// Returns its gap, unless a cluster would close that, or it is denied anyway.
-    pub(super) fn failing_gap(&self) -> Option<&Gap> {
-        let gap = self.verdict.gap.as_ref()?;
-        (!gap.lacks_pods() && self.verdict.decision != Decision::Deny).then_some(gap)
     }
 
     fn write_text(

@@ -7,10 +7,10 @@ use serde_json::{Value, json};
 
 use super::exclusions::{Exclusions, is_manifest};
 use super::gate::Gate;
-use super::removals::finding;
-use super::verdicts::LocatedVerdict;
-use crate::base::object::{Object, short_list};
+use crate::base::object::{Object, escape_to_one_line, short_list};
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::project::Project;
+use crate::gate::Finding;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 /// The keys whose effect is compared, instead of their value, and those that decide nothing or carry their own reasons.
@@ -28,8 +28,38 @@ const COMPARED_BY_EFFECT: [&str; 10] = [
 ];
 
 impl Gate<'_> {
-    pub(super) fn weakened_project(&self) -> anyhow::Result<Vec<LocatedVerdict>> {
+    /// Returns the place for a finding that has no file of its own.
+    pub(super) fn project_location(&self) -> SourceLocation {
+        let of_base = self.base.project.as_ref().and_then(|project| project.file.as_ref());
+        match self.run.project.file.as_ref().or(of_base) {
+            Some(file) => SourceLocation { file: file.display().to_string(), line: 1 },
+            None => SourceLocation::without_line("."),
+        }
+    }
+
+    /// Returns a warning for each risk that the change accepts in the project file.
+    pub(super) fn newly_accepted_risks(&self) -> Vec<String> {
+        fn accepted(project: &Project) -> &[Value] {
+            project.written.get("acceptRisks").and_then(Value::as_array).map_or(&[], Vec::as_slice)
+        }
+
+        let earlier = self.base.project.as_ref().map_or(&[][..], accepted);
+        let added = accepted(&self.run.project).iter().filter(|entry| !earlier.contains(entry));
+        let describe = |entry| {
+            escape_to_one_line(&format!(
+                "warning: the change accepts a risk in the project file, for each database that this selects: {entry}"
+            ))
+        };
+        added.map(describe).collect()
+    }
+
+    pub(super) fn weakened_project(&self) -> anyhow::Result<Vec<Finding>> {
         let new = &self.run.project;
+        // Rendered output has no project file, so both sides share one.
+        if self.base.checkout.place_of(&new.dir).is_none() && !self.base.checkout.is_of_commit() {
+            return Ok(Vec::new());
+        }
+
         let mut changes = Vec::new();
         // What a first project file says was in the flags before, which the gate cannot see.
         if let Some(old) = &self.base.project {
@@ -103,7 +133,7 @@ impl Gate<'_> {
     }
 
     /// Reports new exclude patterns that hide a part of the same change. No reason covers that.
-    pub(super) fn hidden_changes(&self) -> anyhow::Result<Option<LocatedVerdict>> {
+    pub(super) fn hidden_changes(&self) -> anyhow::Result<Option<Finding>> {
         if self.run.project.exclude.is_empty() {
             return Ok(None);
         }
@@ -122,12 +152,7 @@ impl Gate<'_> {
         self.project_finding("exclude", message, remedy).map(Some)
     }
 
-    fn project_finding(
-        &self,
-        key: &str,
-        message: String,
-        remedy: &str,
-    ) -> anyhow::Result<LocatedVerdict> {
+    fn project_finding(&self, key: &str, message: String, remedy: &str) -> anyhow::Result<Finding> {
         let violation = Violation {
             message,
             remedy: remedy.into(),
@@ -138,7 +163,7 @@ impl Gate<'_> {
         let subject = Object::new(
             json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "ProjectSetting", "metadata": {"name": key}}),
         )?;
-        Ok(LocatedVerdict::at(self.project_location(), finding(&subject, violation)))
+        Ok(Finding::of(self.project_location(), &subject, violation))
     }
 }
 

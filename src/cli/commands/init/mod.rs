@@ -10,6 +10,7 @@ mod related;
 mod retarget;
 mod policy;
 mod profile;
+mod pipeline;
 mod repository;
 mod suite;
 

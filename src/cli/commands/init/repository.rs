@@ -3,18 +3,18 @@
 use std::fs::{self, OpenOptions};
 use std::io::Write;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, ensure};
 
+use super::pipeline;
 use super::policy::draft;
 use crate::api::policy::edition::Edition;
-use crate::base::advice::shell_quote;
+use crate::base::source::normalize;
 use crate::cli::inputs::files::{ensure_rewritable, read_file};
 use crate::cli::inputs::policy_search::files_with_policies;
 use crate::cli::inputs::project::Project;
 use crate::cli::inputs::project_lookup::FILE_NAMES;
-use crate::cli::inputs::repository::walk::normalize;
+use crate::cli::inputs::repository::git;
 use crate::cli::terminal::Outcome;
 
 /// It has a directory of its own, because a sync of an existing one would fail while firebreak is not installed.
@@ -24,7 +24,7 @@ const PROJECT_HEADER: &str = "# The settings of firebreak for this repository. `
 
 /// Writes what the repository lacks, and says how to use it. It can be run again.
 pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-    let top = git(&["rev-parse", "--show-cdup"]).unwrap_or_default();
+    let top = git::output_of(&["rev-parse", "--show-cdup"]).unwrap_or_default();
     let file = project_file.map_or_else(|| Path::new(&top).join(FILE_NAMES[0]), Path::to_owned);
     let dir = file.parent().filter(|dir| !dir.as_os_str().is_empty()).unwrap_or(Path::new("."));
     let text = if project_file.is_some() || file.exists() {
@@ -63,11 +63,11 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
         ensure_rewritable(&text).with_context(|| file.display().to_string())?;
     }
 
-    if let Some(own) = own_policies {
+    if let Some(own) = &own_policies {
         writeln!(
             out,
             "Wrote no draft, because the repository has policies, as in {}.",
-            normalize(&own).display()
+            normalize(own).display()
         )?;
     } else {
         create(&draft_file, &draft())
@@ -87,35 +87,12 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
         writeln!(out, "Wrote `{}` to {}.", settings.join("` and `"), file.display())?;
     }
 
-    write_next_steps(dir, out)?;
+    pipeline::write(dir, own_policies.as_deref().unwrap_or(&draft_file), out)?;
     Ok(Outcome::Fine)
-}
-
-fn write_next_steps(dir: &Path, out: &mut dyn Write) -> std::io::Result<()> {
-    writeln!(
-        out,
-        "\nCommit that, and run this in CI for each pull request. It fails only on what the change makes worse:\n\n  \
-         firebreak check --base {}\n\nTo see what is wrong today, run `firebreak check` and `firebreak risks {}`.",
-        shell_quote(&main_branch()),
-        shell_quote(&dir.display().to_string())
-    )
 }
 
 /// Creates a file that does not exist yet.
 fn create(file: &Path, text: &str) -> std::io::Result<()> {
     fs::create_dir_all(file.parent().unwrap_or(file))?;
     OpenOptions::new().write(true).create_new(true).open(file)?.write_all(text.as_bytes())
-}
-
-/// Returns the branch into which pull requests are most likely merged.
-fn main_branch() -> String {
-    let exists = |name: &&str| git(&["rev-parse", "--verify", "--quiet", name]).is_some();
-    let usual = ["origin/main", "origin/master", "main", "master"].into_iter().find(exists);
-    git(&["symbolic-ref", "--short", "refs/remotes/origin/HEAD"])
-        .unwrap_or_else(|| usual.unwrap_or("origin/main").to_owned())
-}
-
-fn git(arguments: &[&str]) -> Option<String> {
-    let output = Command::new("git").args(arguments).stdin(Stdio::null()).output().ok()?;
-    output.status.success().then(|| String::from_utf8_lossy(&output.stdout).trim().to_owned())
 }

@@ -14,7 +14,7 @@ use crate::admit::{Context, admit, own_object};
 use crate::api::policy::GROUP;
 use crate::base::advice::Advice;
 use crate::base::request::{Request, User};
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::policies::{ActivePolicies, PolicyOverride, ReadOptions};
 use crate::cli::inputs::project::{HasInputs, Inputs};
 use crate::cli::inputs::repository::RepositoryArgs;

@@ -18,9 +18,10 @@ use crate::backup::{
 use crate::base::advice::{Command, Destination, command};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::LoadedInputs;
 use crate::cli::inputs::databases::DatabaseQuery;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::manifest_lookup::database_kind;
 use crate::cli::report::backup_defaults::title;
 use crate::cli::report::footer;

@@ -4,7 +4,8 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use crate::base::object::ObjectRef;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::InputFailure;
 use crate::cli::report::{Passes, ReportedObject};
 use crate::guard::judge::Assessment;
 use crate::model::inventory::{Inventory, PodId};

@@ -10,8 +10,9 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, bail};
 use clap::Args;
 
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::files;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::terminal::sanitize::write_sanitized;
 use crate::cli::terminal::{Format, Outcome};

@@ -7,7 +7,7 @@ use super::text::{
     change_label, counts, describe_idle, describe_shadowing, diff_violations, reasons,
 };
 use super::version::PolicyVersion;
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::cli::report::formats::location::{FileLocation, RepoRoot};
 use crate::cli::report::formats::{EntryStatus, Finding, Findings, ReportEntry, Severity};
 

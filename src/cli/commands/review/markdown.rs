@@ -7,7 +7,7 @@ use super::report::{ObjectChange, ReviewReport};
 use super::text::{
     ListFrame, counts, describe_idle, describe_shadowing, diff_violations, format_value, write_list,
 };
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::cli::report::formats::markdown::{code, escape};
 
 /// Frame of the table of objects.

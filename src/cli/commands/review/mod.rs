@@ -6,14 +6,12 @@
 pub(crate) mod compare;
 pub(crate) mod diff;
 pub(crate) mod findings;
-pub(crate) mod git;
 pub(crate) mod objects;
 pub(crate) mod markdown;
 pub(crate) mod report;
 pub(crate) mod text;
 pub(crate) mod version;
 pub(crate) mod clauses;
-pub(crate) mod weakening;
 
 use std::io::Write;
 use std::path::Path;
@@ -22,18 +20,22 @@ use anyhow::bail;
 use clap::{Args, ValueEnum};
 
 use crate::base::object::escape_to_one_line;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::InputFailure;
+use crate::cli::inputs::policy_files::located;
 use crate::cli::inputs::project::{HasInputs, Inputs};
-use crate::cli::inputs::repository::revision::{Checkout, merge_base};
+use crate::cli::inputs::repository::git::merge_base;
+use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::report::formats::markdown::escape;
 use crate::cli::report::formats::{CiFormat, ReportFormat};
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cli::terminal::{Format, Outcome};
+use crate::gate::weakened_policies;
+use crate::gate::weakened_policies::WeakenedPolicy;
 use crate::guard::policy::Enforcement;
 use objects::ReviewInputArgs;
 use report::{ChangeKind, ReviewReport, ReviewTerms, review_clusters};
 use version::PolicyVersion;
-use weakening::WeakenedPolicy;
 
 const NOTHING_COMPARED: &str = "no chaos object was compared, so nothing is known about the change; name \
     files with chaos objects, or list them in the `paths` of .firebreak.yaml";
@@ -201,7 +203,7 @@ impl ReviewArgs {
         if !self.is_of_branch() {
             return Ok(self.from.clone());
         }
-        let tip = git::resolve_commit(&self.from)?;
+        let tip = version::resolve(&self.from)?;
         let common = merge_base(&tip);
         Ok(if common == tip { self.from.clone() } else { common })
     }
@@ -212,11 +214,11 @@ impl ReviewArgs {
         before: &PolicyVersion,
         after: &PolicyVersion,
     ) -> anyhow::Result<Vec<WeakenedPolicy>> {
-        let new = weakening::located(&after.written);
-        let mut found = weakening::find(&weakening::located(&before.written), &new);
+        let new = located(&after.written);
+        let mut found = weakened_policies::find(&located(&before.written), &new);
         if self.is_of_branch() {
-            let [base, head] = self.against.read_placed(&Checkout::of(&self.from)?)?;
-            let mut deployed = weakening::as_deployed(&base, &head);
+            let [base, head] = self.against.read_placed(&Checkout::of(&self.from, &[])?)?;
+            let mut deployed = weakened_policies::as_deployed(&base, &head);
             deployed.retain(|other| found.iter().all(|known| known.name() != other.name()));
             found.append(&mut deployed);
         }

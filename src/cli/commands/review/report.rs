@@ -9,12 +9,13 @@ use super::compare::{self, ClauseEffect, VerdictChange, VerdictPair};
 use super::diff::{self, PolicyChange};
 use super::objects::ReviewInputs;
 use super::version::PolicyVersion;
-use super::weakening::WeakenedPolicy;
 use crate::base::advice::Destination;
 use crate::base::request::{Request, User};
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::manifest::Manifest;
 use crate::cli::report::{Passes, ReportedObject, ReportedViolation, VERSION};
+use crate::gate::weakened_policies::WeakenedPolicy;
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 

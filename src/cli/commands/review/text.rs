@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use super::clauses::limit_title;
 use super::diff::{ClauseChange, PolicyChange};
 use super::report::{ChangeKind, IdleExemption, ObjectChange, ReviewReport, VersionVerdict};
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::cli::report::ReportedViolation;
 use crate::cli::report::footer;
 use crate::cli::report::formats::markdown::truncate;

@@ -3,16 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use anyhow::{anyhow, bail};
+use anyhow::{Context as _, anyhow, bail};
 
 use super::clauses::{clauses, compile, select_policies};
-use super::git;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::yaml::Position;
-use crate::cli::inputs::files::{self, MANIFEST_EXTENSIONS};
+use crate::cli::inputs::files;
 use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader};
+use crate::cli::inputs::repository::git;
+use crate::cli::inputs::repository::revision::Checkout;
 use crate::guard::policy::PolicySet;
+
+/// The path of a file, and its content.
+type SourceFile = (String, String);
 
 /// One version of the policies and Exemptions.
 pub(crate) struct PolicyVersion {
@@ -108,32 +112,36 @@ fn policies_by_file(
 fn read_files(
     name: &str,
     search_paths: &[String],
-) -> anyhow::Result<(Vec<git::SourceFile>, Vec<String>)> {
+) -> anyhow::Result<(Vec<SourceFile>, Vec<String>)> {
     let path = Path::new(name);
     if path.exists() {
         return Ok((read_path(path, search_paths)?, missing_in_dir(path, search_paths)));
     }
-    let commit = git::resolve_commit(name)?;
-    let texts = git::read_files(&commit, search_paths, |path| is_discoverable(path, search_paths))?;
-    Ok((texts, missing_in_commit(&commit, search_paths)?))
+
+    let checkout = Checkout::of_commit(name, resolve(name)?)?;
+    let dir = checkout.place_of(".").context("the working directory is outside the repository")?;
+    let mut texts = read_path(&dir, search_paths)?;
+    for (file, _) in &mut texts {
+        checkout.rename(file);
+    }
+    Ok((texts, missing_in_dir(&dir, search_paths)))
+}
+
+/// Returns the commit of a version that is no file or directory.
+pub(super) fn resolve(revision: &str) -> anyhow::Result<String> {
+    git::resolve_commit(revision).with_context(|| {
+        format!(
+            "{revision:?} is not a file, a directory or a known git revision, expected a \
+             revision such as origin/main; in a shallow clone, fetch it first"
+        )
+    })
 }
 
 /// Returns the search paths that do not exist in a directory. Search paths do not apply to a single
 /// file.
 fn missing_in_dir(dir: &Path, search_paths: &[String]) -> Vec<String> {
     let missing = search_paths.iter().filter(|it| !dir.join(it).exists());
-    missing.filter(|_| dir.is_dir()).cloned().collect()
-}
-
-/// Returns the search paths that do not exist in a commit.
-fn missing_in_commit(commit: &str, search_paths: &[String]) -> anyhow::Result<Vec<String>> {
-    let mut missing = Vec::new();
-    for path in search_paths {
-        if !git::path_exists(commit, path)? {
-            missing.push(path.clone());
-        }
-    }
-    Ok(missing)
+    if dir.is_file() { Vec::new() } else { missing.cloned().collect() }
 }
 
 fn read_error(name: &str, failures: &[InputFailure]) -> anyhow::Error {
@@ -145,21 +153,13 @@ fn read_error(name: &str, failures: &[InputFailure]) -> anyhow::Error {
     )
 }
 
-/// Whether a directory walk would find this file of a revision: it has a manifest extension, and no
-/// path component is hidden unless it was named explicitly.
-fn is_discoverable(path: &str, search_paths: &[String]) -> bool {
-    let is_named = |part: &str| search_paths.iter().any(|it| it.split('/').any(|it| it == part));
-    let is_hidden = |part: &str| part.starts_with('.') && part != ".." && !is_named(part);
-    !path.split('/').any(is_hidden) && files::has_extension(Path::new(path), MANIFEST_EXTENSIONS)
-}
-
 /// Whether `text` could contain firebreak's API group, either literally or through an escape
 /// sequence.
 fn may_contain_policies(text: &str) -> bool {
     text.contains(GROUP) || text.contains('\\')
 }
 
-fn read_path(path: &Path, search_paths: &[String]) -> anyhow::Result<Vec<git::SourceFile>> {
+fn read_path(path: &Path, search_paths: &[String]) -> anyhow::Result<Vec<SourceFile>> {
     let roots = match search_paths {
         [] => vec![path.to_owned()],
         _ if path.is_file() => vec![path.to_owned()],

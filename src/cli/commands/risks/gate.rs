@@ -8,12 +8,11 @@ use super::report::RisksReport;
 use super::row::Row;
 use super::worsening::is_no_worse;
 use super::{RiskInput, RisksArgs, RisksFormat};
-use crate::cli::inputs::manifest::ManifestReader;
-use crate::cli::inputs::repository::clusters::ClusterIdentity;
 use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::report::footer;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
+use crate::gate::ClusterIdentity;
 use crate::model::assessment::is_cache;
 use crate::model::inventory::Group;
 use crate::risk::{Level, Reason, Severity};
@@ -50,24 +49,14 @@ impl RiskInput {
 
 impl RisksArgs {
     pub(super) fn compare(&self, base: &str, out: &mut dyn Write) -> anyhow::Result<Outcome> {
-        let checkout = Checkout::of(base)?;
-        let mut args = self.clone();
-        let (reader, world) = (ManifestReader::default(), self.dumps());
-        checkout.leave_out_untouched(
-            &mut args.repository,
-            &reader,
-            &self.paths,
-            &world,
-            &self.policy,
-        );
-        let before = unnamed(args.read_repository(Some(&checkout))?);
-        let after = unnamed(args.read_repository(None)?);
+        let checkout = Checkout::of(base, &self.paths)?;
+        let before = unnamed(self.read_repository(Some(&checkout))?);
+        let after = unnamed(self.read_repository(None)?);
         let mut old = BTreeSet::new();
         let (gaps, unread) = self.new_gaps(&before[0].1, &after[0].1, &checkout, &mut old);
         let mut report = self.new_findings(&before, &after, base, &mut old)?;
         report.gaps = gaps;
-        report.remarks.extend(footer::known_line(base, &old));
-        report.remarks.extend(after[0].1.untouched.clone());
+        report.remarks.extend(footer::known_line(base, old.len()));
         self.write_report(&report, out)?;
         let failing = names_by_reason(report.findings.iter().filter(|row| self.fails_gate(row)));
         let outcome = Outcome::from_counts(failing.len(), unread.len());

@@ -13,21 +13,22 @@ use crate::api::history::ReportedRun;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::advice::Destination;
 use crate::base::object::{Object, ObjectRef, namespace_or_default};
+use crate::base::source::SourceLocation;
 use crate::cli::commands::databases::select;
 use crate::cli::inputs::cluster::{read_world, split_with_profiles};
 use crate::cli::inputs::databases::apply_backup_defaults;
-use crate::cli::inputs::location::SourceLocation;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader, ManifestSet};
 use crate::cli::inputs::policies::{PolicyOverride, WorldPolicies};
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::records::{RecordParser, Records};
 use crate::cli::inputs::repository::RepositoryObjects;
-use crate::cli::inputs::repository::clusters::{Cluster, ClusterIdentity};
+use crate::cli::inputs::repository::clusters::Cluster;
 use crate::cli::inputs::repository::revision::Checkout;
 use crate::cli::inputs::team;
 use crate::cli::inputs::time::recorded_at;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cluster::k8s::watch::ServedKind;
+use crate::gate::ClusterIdentity;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{Group, Inventory, Origin, PROFILE};
 use crate::risk::{Drains, as_assessed};
@@ -57,7 +58,6 @@ pub(crate) struct RiskInput {
     /// The file of each of the first gaps.
     pub(super) unread_files: Vec<String>,
     pub(super) undeployed: Option<String>,
-    pub(super) untouched: Option<String>,
 }
 
 impl RisksArgs {
@@ -204,7 +204,6 @@ impl RisksArgs {
         });
         let first = &mut inputs[0];
         first.undeployed = objects.undeployed_line();
-        first.untouched = objects.untouched_line();
         first.failures = objects.set.failures.len();
         let failed =
             objects.set.failures.iter().map(|failure| (failure.file.clone(), failure.to_string()));

@@ -69,9 +69,9 @@ pub(crate) struct RisksArgs {
     /// `unknown` to also fail on what could not be assessed. `never` only reports. Defaults to high
     #[arg(long, value_name = "SEVERITY", value_delimiter = ',', value_parser = parse_severity)]
     fail_on: Vec<FailOn>,
-    /// Git revision to compare the paths with, such as origin/main. Only new findings are shown, and fail
-    /// the gate: those of --fail-on, which defaults to high, and every backup that is removed
-    #[arg(long, value_name = "REVISION", requires = "paths", conflicts_with = "maintenance")]
+    /// What to compare the paths with: a Git revision such as origin/main, a directory or a file. Only new findings
+    /// are shown, and fail the gate: those of --fail-on, which defaults to high, and every backup that is removed
+    #[arg(long, value_name = "BASE", requires = "paths", conflicts_with = "maintenance")]
     base: Option<String>,
     /// Say whether node/NAME, zone/NAME or region/NAME can be taken down now. Several are lost
     /// together. Exits with 1 unless every database is known to keep serving

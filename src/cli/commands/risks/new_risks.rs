@@ -11,7 +11,7 @@ use super::overview::names_by_reason;
 use super::row::Row;
 use crate::base::advice::{advice, command};
 use crate::base::object::{escape_to_one_line, short_list};
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::formats::ReportEntry;
@@ -74,9 +74,8 @@ impl NewRisks {
         }
         if !old.is_empty() {
             remarks.push(format!(
-                "risks already in {base}, and so no failure ({}): {}; {command}",
-                old.len(),
-                short_list(&old)
+                "already in {base}, and so no failure (risks: {}); {command}",
+                old.len()
             ));
         }
         Ok(Self {

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::{changes, in_cluster};
 use crate::base::advice::Destination;
 use crate::base::object::{escape_to_one_line, short_list};
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::model::inventory::Group;
 use crate::risk::Finding;
 

@@ -11,7 +11,8 @@ use super::expected::{ActualVerdict, ExpectedVerdict};
 use super::fixture::Fixture;
 use crate::admit::{Context, admit};
 use crate::base::request::Request;
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::InputFailure;
 use crate::guard::judge::Decision;
 
 /// Error for a test without a policy.

@@ -7,7 +7,8 @@ use serde::Serialize;
 use super::coverage::CoverageReport;
 use super::expected::{ActualVerdict, DiffLine};
 use crate::base::object::{escape_invisible, escape_to_one_line};
-use crate::cli::inputs::location::{InputFailure, SourceLocation};
+use crate::base::source::SourceLocation;
+use crate::cli::inputs::location::InputFailure;
 use crate::cli::report::formats::markdown::{code, escape, fenced};
 use crate::cli::terminal::style::Paint;
 

@@ -15,6 +15,7 @@ use crate::base::glob::Syntax;
 use crate::base::yaml;
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
+use crate::gate::argo_sources;
 
 /// The parameters of one Application, by their path, such as `path.basename`.
 type Parameters = BTreeMap<String, String>;
@@ -43,7 +44,7 @@ pub(super) fn deployments(set: &Manifest) -> Vec<Deployment> {
             if application.pointer("/metadata/name").and_then(placeholder).is_some() {
                 application["metadata"]["name"] = set.object.reference().name.as_str().into();
             }
-            let sources = argo::sources(&application["spec"]).into_iter();
+            let sources = argo_sources(&application["spec"]).into_iter();
             all.extend(sources.filter_map(|source| deployment(set, &application, source, patch)));
         }
     }

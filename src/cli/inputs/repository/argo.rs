@@ -14,6 +14,7 @@ use crate::base::glob::Syntax;
 use crate::base::yaml;
 use crate::cli::inputs::files::{find_by_extension, read_file};
 use crate::cli::inputs::manifest::Manifest;
+use crate::gate::argo_sources;
 use crate::model::inventory::ValuesLayer;
 
 const SOURCE_FIELDS: [&str; 8] =
@@ -53,16 +54,9 @@ const HELM_FIELDS: [&str; 14] = [
     "version",
 ];
 
-/// Returns the sources of an Application's spec. `sources` takes precedence over `source`.
-pub(super) fn sources(spec: &Value) -> Vec<&Value> {
-    let several: Vec<&Value> = items(&spec["sources"]).collect();
-    let single = spec.get("source").or(spec.pointer("/sourceHydrator/drySource"));
-    if several.is_empty() { Vec::from_iter(single) } else { several }
-}
-
 /// Returns the deployments of an Application, which `deployer` is or generates.
 pub(super) fn deployments(deployer: &Manifest, application: &Value) -> Vec<Deployment> {
-    let sources = sources(&application["spec"]).into_iter();
+    let sources = argo_sources(&application["spec"]).into_iter();
     sources.filter_map(|source| deployment(deployer, application, source)).collect()
 }
 
@@ -131,8 +125,7 @@ fn name_and_owner(url: &str) -> Vec<String> {
 
 fn remotes(deployer: &Manifest) -> Vec<String> {
     let root = git_root(directory(Path::new(&deployer.file)));
-    let config =
-        root.and_then(|root| read_file(&root.join(".git/config")).ok()).unwrap_or_default();
+    let config = root.map(|root| super::git::config_of(&root)).unwrap_or_default();
     config
         .lines()
         .filter_map(|line| line.trim().strip_prefix("url = "))
@@ -187,7 +180,10 @@ fn build(options: &Value, source: &Source, application: &str) -> Result<Build, P
         return Err(not_applied("source.directory.jsonnet"));
     }
     require_known(files, "source.directory", &["exclude", "include", "jsonnet", "recurse"])?;
-    if source.is_chart() && !is_set(&options["kustomize"]) && !is_set(files) {
+
+    // Unless the Application names a tool, a kustomization wins over a chart.
+    let prefers_helm = is_set(&options["helm"]) || kustomization::find_in(&source.dir).is_none();
+    if source.is_chart() && prefers_helm && !is_set(&options["kustomize"]) && !is_set(files) {
         return helm_build(&options["helm"], source, application).map(Build::Helm);
     }
     if kustomization::find_in(&source.dir).is_none() {

@@ -4,16 +4,18 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use super::deployer_build::{self as build, Build, Built};
-use super::deployers::{Deployment, is_deployer, listed_files};
+use super::deployers::{Deployment, listed_files};
 use super::flux_settings::is_setting;
 use super::kustomization::{self, identity};
 use super::recognize::is_chaos_or_policy;
 use super::unrendered::{NotJudged, Problem};
-use super::{Scan, releases, sketch, tools};
+use super::{Scan, releases, tools};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::yaml::{Position, Positions};
 use crate::cli::inputs::manifest::Manifest;
 use crate::cli::inputs::policies::is_policy_kind;
+use crate::gate::is_deployer;
+use crate::gate::is_stand_in;
 
 /// Maximum length of a chain of deployers that change one another.
 const MAX_DEPTH: usize = 6;
@@ -64,7 +66,6 @@ impl Scan<'_> {
         if self.args.copied_dir.is_none() {
             self.warnings.extend(std::mem::take(&mut result.out_of_scope));
         }
-        self.require_instructions(&current, &result);
         result
     }
 
@@ -88,7 +89,7 @@ impl Scan<'_> {
             let mut objects = Vec::new();
             if self.is_in_scope(&deployment) {
                 let top = kustomization::find_in(&deployment.source.dir)
-                    .filter(|_| !deployment.source.is_chart());
+                    .filter(|_| !deployment.is_of_chart());
                 let files = top
                     .map_or_else(|| deployment.included.clone(), |file| self.files_read_for(&file));
                 let own: Vec<&Manifest> =
@@ -139,7 +140,7 @@ impl Scan<'_> {
         };
         let locate = |built: &Built| {
             let object = built.object.clone();
-            let same = own.iter().find(|read| sketch::is_same(&read.object, &object));
+            let same = own.iter().find(|read| read.object.reference() == object.reference());
             match (same, &built.origin) {
                 (Some(&read), _) => Manifest { object, ..read.clone() },
                 (None, Some(file)) => {
@@ -148,13 +149,11 @@ impl Scan<'_> {
                 (None, None) => at(object, deployment.deployer.file.clone(), 1),
             }
         };
-        let (wanted, unwanted): (Vec<_>, Vec<_>) =
-            built.iter().partition(|built| built.origin.as_ref().is_none_or(is_wanted));
-        // Nothing may be left of a sketch, although the real run would fail or have more.
-        for built in unwanted {
-            self.args.require(&built.object);
-        }
-        wanted.into_iter().map(locate).collect()
+        built
+            .iter()
+            .filter(|built| built.origin.as_ref().is_none_or(is_wanted))
+            .map(locate)
+            .collect()
     }
 
     /// Returns what a deployment applies. Its `own` objects are those that were read without it.
@@ -177,7 +176,7 @@ impl Scan<'_> {
         }
         if let Ok(Build::Helm(release)) = &deployment.build {
             let chart = self.shown(&deployment.source.dir.join("Chart.yaml"));
-            objects.retain(|manifest| !releases::is_stand_in(&manifest.object));
+            objects.retain(|manifest| !is_stand_in(&manifest.object));
             objects.extend(releases::named_by(Path::new(&chart), Some(release)));
         }
         let mut finished = Vec::new();

@@ -21,7 +21,7 @@ use crate::cli::inputs::manifest::ManifestReader;
 use crate::model::inventory::{HelmValues, ValuesLayer};
 
 /// Annotation in which kustomize names the file of an object.
-pub(super) const ORIGIN: &str = "config.kubernetes.io/origin";
+const ORIGIN: &str = "config.kubernetes.io/origin";
 
 /// Charts often render their chaos only if the cluster serves its API.
 const CHAOS_APIS: [&str; 3] =

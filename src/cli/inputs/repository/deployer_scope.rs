@@ -5,13 +5,14 @@ use std::path::{Path, PathBuf};
 
 use super::Scan;
 use super::deployer_build::{Build, Edits};
-use super::deployers::{ARGO, Deployment, declared, is_deployer};
+use super::deployers::{ARGO, Deployment, declared};
 use super::flux_settings::{Settings, is_setting, references};
 use super::kustomization::{self, directory, git_root};
 use super::reach::Reach;
 use crate::base::object::Object;
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::{Manifest, ManifestReader};
+use crate::gate::is_deployer;
 
 const FLUX: &str = "toolkit.fluxcd.io";
 

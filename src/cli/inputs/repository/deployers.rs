@@ -21,8 +21,6 @@ use crate::base::selector_text::is_dns_label;
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
 
-const FLUX_KUSTOMIZE: &str = "kustomize.toolkit.fluxcd.io";
-const FLUX_HELM: &str = "helm.toolkit.fluxcd.io";
 pub(super) const ARGO: &str = "argoproj.io";
 pub(super) const RENDER_IT: &str = "pipe what the controller would apply, and your databases, to `firebreak check -`, and leave these files out with --exclude";
 
@@ -61,14 +59,6 @@ pub(super) struct Deployment {
     pub(super) entries: Vec<PathBuf>,
     /// The [`identity`] of each file that is deployed, wherever it is.
     pub(super) included: BTreeSet<PathBuf>,
-}
-
-/// Whether an object tells Flux or Argo CD to deploy something.
-pub(super) fn is_deployer(object: &Object) -> bool {
-    object.is(FLUX_KUSTOMIZE, "Kustomization")
-        || object.is(FLUX_HELM, "HelmRelease")
-        || object.is(ARGO, "Application")
-        || object.is(ARGO, "ApplicationSet")
 }
 
 /// The name of the cluster in which Argo CD runs.
@@ -209,7 +199,7 @@ impl Deployment {
         let chart_file = source.dir.join("Chart.yaml");
         let mut entries = Vec::new();
         let mut included = BTreeSet::new();
-        if source.is_chart() && matches!(build, Ok(Build::Helm(_)) | Err(_)) {
+        if is_chart_build(&source, &build) {
             included.extend(chart::Chart { file: &chart_file }.templates());
             included.insert(chart_file);
         } else if let Some(own) = kustomization::find_in(&source.dir) {
@@ -236,6 +226,10 @@ impl Deployment {
             entries,
             included,
         }
+    }
+
+    pub(super) fn is_of_chart(&self) -> bool {
+        is_chart_build(&self.source, &self.build)
     }
 
     /// Whether any of its files, or the deployer itself, seems to hold chaos.
@@ -307,6 +301,14 @@ impl Deployment {
             return Ok(changed);
         }
         Ok(self.target.place(changed.in_namespace(default_namespace)))
+    }
+}
+
+fn is_chart_build(source: &Source, build: &Result<Build, Problem>) -> bool {
+    match build {
+        Ok(Build::Helm(_)) => source.is_chart(),
+        Ok(Build::AsRead | Build::Kustomize(_)) => false,
+        Err(_) => source.is_chart() && kustomization::find_in(&source.dir).is_none(),
     }
 }
 

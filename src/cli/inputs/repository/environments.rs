@@ -8,11 +8,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
-use super::deployers::{Deployment, IN_CLUSTER, is_deployer};
+use super::deployers::{Deployment, IN_CLUSTER};
 use super::kustomization::directory;
 use super::parts::{Kind, Part, Parts};
 use super::recognize::is_chaos_or_policy;
 use crate::base::object::{Object, ObjectRef};
+use crate::gate::is_deployer;
+use crate::gate::is_stand_in;
 use crate::guard::deletion::may_hold_data;
 
 /// The names of each usual environment.
@@ -60,7 +62,7 @@ pub(super) fn is_exclusive(object: &Object) -> bool {
         && (object.reference().group == "apps"
             || may_hold_data(object)
             || is_deployer(object)
-            || super::releases::is_stand_in(object))
+            || is_stand_in(object))
 }
 
 fn names(dir: &Path, roots: &[PathBuf]) -> Vec<String> {

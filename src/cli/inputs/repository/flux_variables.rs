@@ -4,13 +4,14 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::deployers::{RENDER_IT, UNKNOWN_VARIABLE, is_deployer};
+use super::deployers::{RENDER_IT, UNKNOWN_VARIABLE};
 use super::envsubst::{self, Variable};
 use super::flux_settings::{Data, is_setting, name_of, references};
 use super::recognize::is_chaos_or_policy;
 use super::unrendered::Problem;
 use crate::base::object::Object;
 use crate::base::yaml;
+use crate::gate::is_deployer;
 
 /// Label or annotation with which an object turns substitution off.
 const SUBSTITUTE: &str = "kustomize.toolkit.fluxcd.io/substitute";

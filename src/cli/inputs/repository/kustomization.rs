@@ -7,7 +7,7 @@ use serde_json::Value;
 
 use super::deployers::items;
 use super::inflation::{Inflation, field};
-use super::walk::normalize;
+use crate::base::source::normalize;
 use crate::base::yaml;
 use crate::cli::inputs::files::read_file;
 

@@ -8,26 +8,28 @@ mod application_set;
 mod argo;
 mod chart;
 pub(crate) mod clusters;
+mod dependencies;
 mod deployed;
 mod deployer_build;
 mod deployer_scope;
 mod deployers;
 mod environments;
 mod envsubst;
-mod extent;
 mod fingerprint;
 mod flux;
 mod flux_settings;
 mod flux_variables;
+pub(crate) mod git;
 mod gitops;
 mod inflation;
 mod kustomization;
+mod objects;
 mod origins;
+pub(crate) mod other_tools;
 mod parts;
-mod passes;
 mod patches;
 mod plain_files;
-pub(crate) mod pruning;
+mod placement;
 mod reach;
 pub(crate) mod recognize;
 pub(super) mod releases;
@@ -36,12 +38,10 @@ mod rendering;
 pub(crate) mod revision;
 mod scratch;
 mod sizes;
-mod sketch;
 mod tool_cache;
 mod tools;
 mod undeployed;
 pub(crate) mod unrendered;
-mod untouched;
 mod values;
 pub(crate) mod walk;
 pub(crate) mod world;
@@ -56,11 +56,9 @@ use anyhow::ensure;
 use super::cluster::exclude_world;
 use super::files;
 use super::manifest::{Manifest, ManifestReader, ManifestSet, NO_FILES, ReadFailure};
-use crate::base::object::short_list;
-use clusters::Cluster;
+use crate::cli::terminal::sanitize::print_diagnostic;
 use kustomization::{directory, git_root, identity};
-use passes::Pass;
-use pruning::Placed;
+pub(crate) use objects::RepositoryObjects;
 use tool_cache::ToolCache;
 use unrendered::{Inputs, NotJudged, Problem, Unrendered};
 use walk::{Excludes, PathFilter};
@@ -106,81 +104,19 @@ pub(crate) struct RepositoryArgs {
     /// Clones share it, so that a command renders nothing twice.
     #[arg(skip)]
     cache: Arc<ToolCache>,
-    /// The namespaces to leave out, because a change cannot bear on them.
-    #[arg(skip)]
-    untouched: BTreeSet<String>,
-}
-
-/// The objects of a repository.
-#[derive(Clone, Default)]
-pub(crate) struct RepositoryObjects {
-    /// What was skipped or could not be read. The objects are in the clusters.
-    pub(crate) set: ManifestSet,
-    pub(crate) clusters: Vec<Cluster>,
-    pub(crate) unrendered: Vec<Unrendered>,
-    /// Each object once for each of its deployers, if that was asked for.
-    pub(crate) placed: Vec<Placed>,
-    /// The files that were left out, because nothing deploys them.
-    pub(crate) undeployed: Vec<String>,
-    /// The number of kustomizations that were left out, because a change cannot bear on them.
-    pub(crate) untouched: usize,
-}
-
-impl RepositoryObjects {
-    /// Puts the objects of all clusters into one, for a verdict on another world.
-    pub(crate) fn merged(mut self) -> Self {
-        if self.clusters.len() > 1 {
-            let deployed = self.clusters.into_iter().filter(|cluster| !cluster.identity.is_manual);
-            let mut manifests = deployed.flat_map(|cluster| cluster.manifests).collect();
-            deployed::remove_repeated(&mut manifests);
-            self.clusters = vec![Cluster { manifests, ..Cluster::default() }];
-        }
-        self
-    }
-
-    /// Returns a copy that does not say which deployer applies each object.
-    pub(crate) fn without_placed(&self) -> Self {
-        Self {
-            set: self.set.clone(),
-            clusters: self.clusters.clone(),
-            unrendered: self.unrendered.clone(),
-            undeployed: self.undeployed.clone(),
-            untouched: self.untouched,
-            ..Self::default()
-        }
-    }
-
-    /// Returns the objects of all clusters together.
-    pub(crate) fn into_set(self) -> ManifestSet {
-        let mut merged = self.merged();
-        ManifestSet { manifests: merged.clusters.pop().unwrap_or_default().manifests, ..merged.set }
-    }
-
-    /// Counts the kustomizations that were left out as untouched, if there are any.
-    pub(crate) fn untouched_line(&self) -> Option<String> {
-        let count = self.untouched;
-        (count > 0).then(|| format!("untouched by the change, and so left out with their namespaces (kustomizations: {count})"))
-    }
-
-    /// Counts the files that are not deployed, if there are any.
-    pub(crate) fn undeployed_line(&self) -> Option<String> {
-        self.undeployed.first()?;
-        let files = short_list(self.undeployed.iter().map(String::as_str));
-        Some(format!(
-            "not deployed, and so left out ({}): {files}; name a file to have it judged",
-            self.undeployed.len()
-        ))
-    }
 }
 
 impl RepositoryArgs {
-    /// Makes one pass over the paths.
-    fn scan(
+    /// Reads files, directories and standard input, without the files of `world`.
+    ///
+    /// # Errors
+    /// Fails if an argument is invalid. Unreadable inputs are part of the result.
+    pub(crate) fn read(
         &self,
         reader: &ManifestReader<'_>,
         paths: &[String],
         world: &[String],
-    ) -> anyhow::Result<Pass> {
+    ) -> anyhow::Result<RepositoryObjects> {
         for file in &self.values {
             ensure!(file.is_file(), "{}: values file not found", file.display());
         }
@@ -220,6 +156,7 @@ impl RepositoryArgs {
             roots: Vec::new(),
             built: BTreeSet::new(),
             commented_out: BTreeSet::new(),
+            test_inputs: BTreeSet::new(),
             rendered_by: BTreeMap::new(),
             directories: RefCell::default(),
             written: RefCell::default(),
@@ -229,7 +166,7 @@ impl RepositoryArgs {
         for path in paths {
             scan.argument(path, world);
         }
-        Ok(scan.finish())
+        scan.finish()
     }
 }
 
@@ -270,6 +207,8 @@ pub(super) struct Scan<'a> {
     built: BTreeSet<PathBuf>,
     /// The files and directories that a kustomization lists in a comment.
     commented_out: BTreeSet<PathBuf>,
+    /// The manifests that policy tests submit.
+    test_inputs: BTreeSet<PathBuf>,
     /// For each file of a rendered object, the kustomization or chart that it belongs to.
     rendered_by: BTreeMap<String, PathBuf>,
     /// Caches of canonical directories, and of the objects in the files that kustomize has read.
@@ -281,7 +220,7 @@ pub(super) struct Scan<'a> {
 
 impl Scan<'_> {
     /// Turns what was read into the objects of each cluster.
-    fn finish(mut self) -> Pass {
+    fn finish(mut self) -> anyhow::Result<RepositoryObjects> {
         for file in std::mem::take(&mut self.ignored_chaos) {
             if self.done.insert(identity(&file)) {
                 let problem = Problem::new(
@@ -303,6 +242,7 @@ impl Scan<'_> {
             self.add_embedded_chaos(manifests, &rendered);
         }
         let mut parts = self.parts(deployed);
+        parts.remove_local_config();
         self.mark_undeployed(&mut parts);
         self.report_not_judged();
         self.relocate(&mut parts.manifests);
@@ -311,16 +251,23 @@ impl Scan<'_> {
             Vec::from_iter(parts.all.first().and_then(|part| git_root(directory(&part.file))));
         roots.push(self.filter.working_dir.clone());
         roots.extend(self.argument_dirs.iter().map(|dir| directory(dir).to_owned()));
+
+        self.output.set.failures.extend(parts.repeated_policies());
+        parts.separate_releases();
+        let layouts = parts.all_layouts(&roots)?;
         if self.args.places_objects {
-            self.output.placed = Placed::all_of(&parts, &roots[0]);
+            self.output.placed = self.place(&parts, &layouts, &roots[0]);
         }
-        let objects = parts.manifests.iter().map(|manifest| &manifest.object);
-        let sketched = objects.filter(|object| sketch::key(object).is_some()).cloned().collect();
-        self.output.clusters = parts.into_clusters(&roots);
+        self.output.clusters = parts.into_clusters(layouts);
         for cluster in &mut self.output.clusters {
             releases::complete(&mut cluster.manifests, &rendered);
+            sizes::require_sensible(&cluster.manifests)?;
         }
-        Pass { objects: self.output, warnings: self.warnings, sketched }
+
+        for warning in &self.warnings {
+            print_diagnostic(warning);
+        }
+        Ok(self.output)
     }
 
     fn argument(&mut self, argument: &str, world: &[String]) {
@@ -419,7 +366,9 @@ impl Scan<'_> {
             let file = path.display().to_string();
             if has_chaos {
                 self.fail(&path, format!("contains chaos that was not judged: {problem}"));
-            } else if self.args.require_rendered {
+            } else if self.args.require_rendered
+                && inputs.tool.is_none_or(|tool| tool.may_hold_database)
+            {
                 self.fail(&path, format!("not judged: {problem}"));
             } else if self.args.copied_dir.is_none() && !self.args.reports_gaps {
                 self.warnings.push(format!("warning: not judged: {file}: {problem}"));

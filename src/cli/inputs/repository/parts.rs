@@ -4,11 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
+use super::Scan;
 use super::deployed::Deployed;
-use super::deployers::{Deployment, destination, is_deployer, listed_files};
+use super::deployers::{Deployment, destination, listed_files};
 use super::kustomization::directory;
-use super::{Scan, releases};
 use crate::cli::inputs::manifest::Manifest;
+use crate::gate::is_deployer;
+use crate::gate::is_stand_in;
 
 /// Whether an object gets into a cluster. Of two uses of one object, the lower counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -93,8 +95,7 @@ impl Scan<'_> {
                 .rendered_by
                 .get(&of_file[0].file)
                 .map(|owner| self.identity_of(&owner.to_string_lossy()));
-            let chart =
-                chart.or_else(|| releases::is_stand_in(&of_file[0].object).then(|| file.clone()));
+            let chart = chart.or_else(|| is_stand_in(&of_file[0].object).then(|| file.clone()));
             let owners = listed_by.get(&file).map_or(chart.as_slice(), Vec::as_slice);
             for owner in owners {
                 let position = *bundles.entry(owner.clone()).or_insert_with(|| {

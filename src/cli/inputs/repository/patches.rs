@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use super::kustomization::{self, Kustomization, directory};
-use super::walk::normalize;
 use super::{Scan, identity};
+use crate::base::source::normalize;
 
 impl Scan<'_> {
     pub(super) fn is_patch(&mut self, file: &Path) -> bool {

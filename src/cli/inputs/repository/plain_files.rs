@@ -2,10 +2,14 @@
 
 use std::fs::File;
 use std::io::Read as _;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use super::Scan;
+use super::deployers::items;
+use super::kustomization::{directory, identity};
+use super::other_tools::Tool;
 use super::recognize::{looks_like_chaos, looks_like_manifest, may_contain_objects};
+use super::releases::read_values;
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
 use crate::cli::inputs::files::{self, MAX_FILE_BYTES};
 use crate::cli::inputs::manifest::{ReadFailure, SkippedDocument};
@@ -23,6 +27,11 @@ impl Scan<'_> {
             }
             Err(reason) => return self.fail(path, reason),
         };
+        if let Some(tool) = Tool::of_file(path, &text) {
+            return self.report_other_tool(tool, path);
+        }
+        self.test_inputs.extend(inputs_of_tests(path, &text));
+
         if !may_contain_objects(&text) {
             return self.output.set.skipped.push(SkippedDocument { file, line: 1 });
         }
@@ -40,6 +49,18 @@ impl Scan<'_> {
         }
         self.output.set.append(set);
     }
+}
+
+/// Returns the manifests that a file with policy tests submits, and that are kept beside it or below.
+fn inputs_of_tests(file: &Path, text: &str) -> Vec<PathBuf> {
+    if !text.lines().any(|line| line.starts_with("tests:")) {
+        return Vec::new();
+    }
+    let tests = read_values(file).unwrap_or_default();
+
+    let dir = directory(&identity(file)).to_owned();
+    let named = items(&tests["tests"]).filter_map(|test| test["object"].as_str());
+    named.map(|name| identity(&dir.join(name))).filter(|input| input.starts_with(&dir)).collect()
 }
 
 /// Whether a file is too large to read, and does not start like a manifest.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use super::kustomization::{directory, has_reserved_name};
-use super::walk::normalize;
+use crate::base::source::normalize;
 
 /// The files, and the directories through which they can be deployed.
 pub(super) struct Reach {

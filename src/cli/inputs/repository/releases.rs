@@ -8,18 +8,19 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 
-use super::argo;
 use super::deployer_build::Release;
 use super::deployers::{Source, items};
 use super::flux_settings::{Settings, values_texts};
 use super::inflation::Inflation;
 use super::kustomization::{Kustomization, directory, git_root, identity};
 use super::recognize::is_chaos_or_policy;
+use super::{argo, dependencies};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::yaml::{self, Position, Positions};
 use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
-use crate::model::inventory::{RELEASE_CONTENTS, RELEASE_KINDS, ValuesLayer};
+use crate::gate::argo_sources;
+use crate::model::inventory::{RELEASE_CONTENTS, RELEASE_KINDS, ValuesLayer, is_rendered};
 
 const MAX_VALUES_DEPTH: usize = 6;
 
@@ -47,11 +48,6 @@ pub(super) fn named_by(file: &Path, installed: Option<&Release>) -> Vec<Manifest
         .collect()
 }
 
-/// Whether an object is one of [`named_by`], which no user has written.
-pub(crate) fn is_stand_in(object: &Object) -> bool {
-    object.is("helm.cattle.io", "HelmChart") && object.value()["spec"].get("releaseName").is_some()
-}
-
 /// Completes the releases of one cluster, and adds the custom resources in the values of those that were not `rendered`.
 pub(super) fn complete(manifests: &mut Vec<Manifest>, rendered: &BTreeSet<ObjectRef>) {
     let is_release = |manifest: &Manifest| {
@@ -71,7 +67,7 @@ pub(super) fn complete(manifests: &mut Vec<Manifest>, rendered: &BTreeSet<Object
         let Manifest { object, file, line, .. } = &mut manifests[index];
         let mut value = object.value().clone();
         let mut embedded = Vec::new();
-        if rendered.contains(object.reference()) {
+        if rendered.contains(object.reference()) || is_rendered(object) {
             contents["rendered"] = true.into();
         } else {
             let files = contents["files"].as_object().into_iter().flat_map(|files| files.values());
@@ -113,8 +109,18 @@ fn parse(text: &str) -> Option<Value> {
     Some(first.map(|document| document.value).filter(Value::is_object).unwrap_or(json!({})))
 }
 
-fn read_values(file: &Path) -> Option<Value> {
+pub(super) fn read_values(file: &Path) -> Option<Value> {
     parse(&read_file(file).ok()?)
+}
+
+/// Completes a release. One whose chart is at hand declares nothing, because its objects are rendered. It is kept so
+/// that another revision, which lacks the chart, can be compared with it.
+fn of_version(mut release: Value, version: &str, is_at_hand: bool) -> Value {
+    release["spec"]["version"] = version.into();
+    if is_at_hand {
+        release[RELEASE_CONTENTS] = json!({"rendered": true});
+    }
+    release
 }
 
 /// Returns a release of a chart. Without `values`, they count as unknown.
@@ -134,20 +140,16 @@ fn directory_name(file: &Path) -> String {
     directory(&identity(file)).file_name().unwrap_or_default().to_string_lossy().into_owned()
 }
 
-/// Returns the dependencies of a chart that have not been downloaded.
+/// Returns the dependencies of a chart that its values enable.
 fn of_chart(file: &Path, installed: Option<&Release>) -> Vec<Value> {
     let dir = directory(file);
-    let chart = read_values(file).unwrap_or_default();
     let mut values = read_values(&dir.join("values.yaml")).unwrap_or_default();
     if let Some(release) = installed {
         json_patch::merge(&mut values, &release.merged);
     }
     let own_name = installed.map_or_else(|| directory_name(file), |release| release.name.clone());
-    let missing = |dependency: &Value| {
+    let of_dependency = |dependency: &Value| {
         let name = dependency["name"].as_str()?;
-        let archive =
-            format!("charts/{name}-{}.tgz", dependency["version"].as_str().unwrap_or_default());
-        let is_at_hand = dir.join("charts").join(name).is_dir() || dir.join(archive).is_file();
         let mut conditions = dependency["condition"].as_str().unwrap_or_default().split(',');
         let is_enabled = conditions.find_map(|path| {
             values.pointer(&format!("/{}", path.trim().replace('.', "/")))?.as_bool()
@@ -155,22 +157,21 @@ fn of_chart(file: &Path, installed: Option<&Release>) -> Vec<Value> {
         let key = dependency["alias"].as_str().unwrap_or(name);
         let release_name =
             if key == own_name { key.to_owned() } else { format!("{own_name}-{key}") };
-        (!is_at_hand && is_enabled != Some(false)).then(|| {
-            release(
-                &release_name,
-                &own_name,
-                name,
-                Some(values.get(key).cloned().unwrap_or(json!({}))),
-            )
-        })
+        if is_enabled == Some(false) {
+            return None;
+        }
+
+        let values = values.get(key).cloned().unwrap_or(json!({}));
+        let version = dependencies::text(dependency, "version");
+        let is_at_hand = dependencies::find(dir, name, version).is_some();
+        Some(of_version(release(&release_name, &own_name, name, Some(values)), version, is_at_hand))
     };
-    items(&chart["dependencies"]).filter_map(missing).collect()
+    dependencies::locked(dir).iter().filter_map(of_dependency).collect()
 }
 
-/// Returns the `helmCharts` of a kustomization that have not been downloaded.
+/// Returns the `helmCharts` of a kustomization.
 fn of_kustomization(file: &Path) -> Vec<Value> {
     let kustomization = Kustomization::read(file);
-    let missing = kustomization.inflations.iter().filter(|inflation| !inflation.dir().is_dir());
     let of_inflation = |inflation: &Inflation| {
         let files = inflation.values_files().map(|name| read_values(&directory(file).join(name)));
         let values = merged(files.chain([Some(inflation.inline_values().clone())]));
@@ -183,9 +184,9 @@ fn of_kustomization(file: &Path) -> Vec<Value> {
         let name = name.unwrap_or(chart);
         let mut release = release(name, name, chart, values);
         json_patch::merge(&mut release["metadata"], &json!({"namespace": namespace}));
-        release
+        of_version(release, inflation.text("version"), inflation.dir().is_dir())
     };
-    missing.map(of_inflation).collect()
+    kustomization.inflations.iter().map(of_inflation).collect()
 }
 
 /// Merges values, the last on top. Fails if any is unknown.
@@ -203,7 +204,7 @@ fn contents(release: &Manifest, settings: &Settings<'_>) -> Value {
     let data = settings.combinations(release).into_iter().next().unwrap_or_default();
     let mut contents = json!({"references": values_texts(&release.object, data)});
     let spec = &release.object.value()["spec"];
-    let sources = argo::sources(spec.pointer("/template/spec").unwrap_or(spec));
+    let sources = argo_sources(spec.pointer("/template/spec").unwrap_or(spec));
     for layer in sources.into_iter().flat_map(|source| ValuesLayer::of_argo(&source["helm"])) {
         // Any other path is inside the remote chart.
         if let ValuesLayer::File(path) = layer

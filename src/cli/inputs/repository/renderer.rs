@@ -1,4 +1,4 @@
-//! Gets the output of kustomize or Helm: from the cache, as a sketch, or by running the tool.
+//! Gets the output of kustomize or Helm: from the cache, or by running the tool.
 
 use std::path::Path;
 
@@ -7,7 +7,7 @@ use super::kustomization::{Kustomization, directory};
 use super::scratch::Scratch;
 use super::tools::{self, HelmOptions, KustomizeOptions};
 use super::unrendered::{CORRECT_OR_EXCLUDE, Problem};
-use super::{RepositoryArgs, Scan, inflation, sketch};
+use super::{RepositoryArgs, Scan, inflation};
 use crate::cli::inputs::manifest::ManifestReader;
 
 /// The part of a [`Scan`] that threads can share.
@@ -15,12 +15,11 @@ use crate::cli::inputs::manifest::ManifestReader;
 pub(super) struct Renderer<'r> {
     pub(super) args: &'r RepositoryArgs,
     pub(super) reader: &'r ManifestReader<'r>,
-    may_sketch: bool,
 }
 
 impl<'r> Scan<'r> {
     pub(super) fn renderer(&self) -> Renderer<'r> {
-        Renderer { args: self.args, reader: self.reader, may_sketch: self.may_sketch() }
+        Renderer { args: self.args, reader: self.reader }
     }
 }
 
@@ -47,13 +46,6 @@ impl Renderer<'_> {
         let mut fingerprint = Fingerprint::new(&format!("{options:?}"));
         fingerprint.add_tree(tree);
         let key = fingerprint.finish(source);
-        let may_stay = self.args.places_objects || !self.args.untouched.is_empty();
-        if self.may_sketch
-            && !cache.is_required(&key)
-            && let Some(sketch) = sketch::of(tree, &key, self.reader, may_stay)
-        {
-            return Ok(sketch);
-        }
         let dir = tree.first().map_or(source, |top| directory(&top.file));
         cache.get_or_run(key, source, || without_scratch(tools::kustomize(dir, options), scratch))
     }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use super::chart::{self, Chart};
 use super::kustomization::{Kustomization, directory, git_root, identity};
-use super::recognize::looks_like_chaos;
+use super::recognize::{is_chaos_or_policy, looks_like_chaos};
 use super::renderer::Renderer;
 use super::tools::{self, HelmOptions};
 use super::unrendered::{CORRECT_OR_EXCLUDE, Inputs, Problem};
@@ -95,7 +95,7 @@ impl Scan<'_> {
         listed.extend(top.resources.iter().cloned());
         for url in &top.remote {
             // No file of the repository changes what the entry holds, unless the list stops being a mere one.
-            let inputs = Inputs { paths: Vec::new(), settings: [url.clone()].into() };
+            let inputs = Inputs { settings: [url.clone()].into(), ..Inputs::default() };
             self.not_rendered(file, Problem::remote(url), false, inputs);
         }
         for base in &top.bases {
@@ -182,7 +182,8 @@ impl Scan<'_> {
         }
     }
 
-    /// Reports a chart that Helm did not render, and reads its templates that have no placeholders.
+    /// Reports a chart that Helm did not render, and reads the chaos and the policies among its templates that have no
+    /// placeholders. Its databases are left out, because their backups or their volumes may be in the other templates.
     fn unrendered_chart(&mut self, chart: &Chart<'_>, templates: Vec<PathBuf>, problem: Problem) {
         let is_static = |it: &PathBuf| files::read_file(it).is_ok_and(|it| !it.contains("{{"));
         let (plain, mut unread): (Vec<_>, Vec<_>) = templates.into_iter().partition(is_static);
@@ -192,11 +193,16 @@ impl Scan<'_> {
         unread.push(chart.file.with_file_name("values.yaml"));
         let has_chaos = unread.iter().any(|it| chart::has_chaos(it));
         self.not_rendered(chart.file, problem, has_chaos, self.inputs_of(chart));
+
+        let first = self.output.set.manifests.len();
         for file in plain {
             if self.done.insert(identity(&file)) {
                 self.plain_file(&file);
             }
         }
+        let mut read = self.output.set.manifests.split_off(first);
+        read.retain(|manifest| is_chaos_or_policy(&manifest.object));
+        self.output.set.manifests.append(&mut read);
     }
 
     fn inputs_of(&self, chart: &Chart<'_>) -> Inputs {

@@ -1,54 +1,107 @@
-//! Reads a repository as it was at another revision. The files are checked out into a temporary
-//! directory, so that kustomize and Helm can render them.
+//! Reads the base of a comparison: a Git revision, or a directory or a file that the user has made. The files of a
+//! revision are checked out into a temporary directory, so that kustomize and Helm can render them.
 
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
 use std::sync::OnceLock;
 
-use anyhow::{Context as _, anyhow, ensure};
+use anyhow::{Context as _, anyhow, bail, ensure};
+use ignore::WalkBuilder;
 
 use super::scratch::Scratch;
 use super::unrendered::Unrendered;
-use super::walk::normalize;
-use super::{RepositoryArgs, RepositoryObjects};
-use crate::cli::inputs::files::read_file;
-use crate::cli::inputs::files::{MANIFEST_EXTENSIONS, has_extension};
+use super::{RepositoryArgs, RepositoryObjects, git};
+use crate::base::source::normalize;
+use crate::cli::inputs::files::{MANIFEST_EXTENSIONS, find_by_extension, has_extension, read_file};
 use crate::cli::inputs::manifest::ManifestReader;
+use crate::model::inventory::mentions_database;
 
-/// The files of a commit, until this is dropped.
+/// Another version of the checked files, until this is dropped.
 pub(crate) struct Checkout {
-    /// The revision, as the user named it.
+    /// As the user named it.
     pub(crate) name: String,
-    commit: String,
-    /// The root of the working tree.
+    kind: Kind,
+    /// The directory of the working tree that `copy` stands for.
     pub(crate) root: PathBuf,
+    copy: PathBuf,
     working_dir: PathBuf,
-    scratch: Scratch,
     changed: OnceLock<Vec<PathBuf>>,
 }
 
+enum Kind {
+    Commit {
+        id: String,
+        _files: Scratch,
+    },
+    /// A directory that has the layout of `root`.
+    Directory,
+    /// Manifests that stand for all of the change. Everything else, such as the project file, is the same for both.
+    Rendered,
+}
+
 impl Checkout {
-    pub(crate) fn of(revision: &str) -> anyhow::Result<Self> {
-        let commit = git(Command::new("git").args(["rev-parse", "--verify", "--end-of-options", &format!("{revision}^{{commit}}")]))
-            .map_err(|error| anyhow!("--base {revision:?} is not a revision of this repository; in a shallow clone, fetch it first: {}", error.root_cause()))?;
-        let root = git(Command::new("git").args(["rev-parse", "--show-toplevel"]))?;
-        let checkout = Self {
-            name: revision.to_owned(),
-            commit: merge_base(commit.trim()),
-            root: Path::new(root.trim_end()).canonicalize()?,
-            working_dir: std::env::current_dir()?.canonicalize()?,
-            scratch: Scratch::new().context("failed to create a temporary directory")?,
-            changed: OnceLock::new(),
-        };
-        check_out(&checkout.commit, &checkout.root, &checkout.scratch.root())?;
-        Ok(checkout)
+    /// Opens the base of a change at `paths`, which the user has named. A revision wins over a file of its name.
+    pub(crate) fn of(base: &str, paths: &[String]) -> anyhow::Result<Self> {
+        match git::resolve_commit(base) {
+            Ok(commit) => Self::of_commit(base, git::merge_base(&commit)),
+            Err(_) if Path::new(base).exists() => Self::of_path(base, paths),
+            Err(error) => Err(anyhow!(
+                "--base {base:?} is not a revision of this repository, a directory or a file; in a shallow clone, fetch it first: {}",
+                error.root_cause()
+            )),
+        }
     }
 
-    /// Returns the place that a path of the working tree has here. A path outside the repository has none.
+    pub(crate) fn of_commit(name: &str, id: String) -> anyhow::Result<Self> {
+        let root = Path::new(&git::output_of(&["rev-parse", "--show-toplevel"])?).canonicalize()?;
+        let scratch = Scratch::new().context("failed to create a temporary directory")?;
+        let copy = scratch.root();
+        git::check_out(&id, &root, &copy)?;
+        Self::new(name, Kind::Commit { id, _files: scratch }, root, copy)
+    }
+
+    fn of_path(base: &str, paths: &[String]) -> anyhow::Result<Self> {
+        let root = match paths {
+            [only] => Path::new(only),
+            _ => Path::new("."),
+        };
+        if !Path::new(base).is_dir() || !root.is_dir() {
+            return Self::new(base, Kind::Rendered, PathBuf::new(), base.into());
+        }
+
+        let (root, copy) = (root.canonicalize()?, Path::new(base).canonicalize()?);
+        ensure!(
+            !copy.starts_with(&root),
+            "--base {base} is inside the checked directory, {}; name the directory of the change, or move the base out of it",
+            root.display()
+        );
+        Self::new(base, Kind::Directory, root, copy)
+    }
+
+    fn new(name: &str, kind: Kind, root: PathBuf, copy: PathBuf) -> anyhow::Result<Self> {
+        let working_dir = std::env::current_dir()?.canonicalize()?;
+        Ok(Self { name: name.to_owned(), kind, root, copy, working_dir, changed: OnceLock::new() })
+    }
+
+    pub(crate) fn is_of_commit(&self) -> bool {
+        matches!(self.kind, Kind::Commit { .. })
+    }
+
+    fn is_rendered(&self) -> bool {
+        matches!(self.kind, Kind::Rendered)
+    }
+
+    /// Returns the place that a path of the working tree has here. A path outside `root` has none.
     pub(crate) fn place_of(&self, path: impl AsRef<Path>) -> Option<PathBuf> {
+        if self.is_rendered() {
+            return None;
+        }
+        Some(self.copy.join(self.absolute(path).strip_prefix(&self.root).ok()?))
+    }
+
+    fn absolute(&self, path: impl AsRef<Path>) -> PathBuf {
         let absolute = normalize(&self.working_dir.join(path));
-        let absolute = absolute.canonicalize().unwrap_or(absolute);
-        Some(self.scratch.root().join(absolute.strip_prefix(&self.root).ok()?))
+        absolute.canonicalize().unwrap_or(absolute)
     }
 
     /// Returns the commit's versions of those paths that it has. Paths outside the repository stay.
@@ -69,10 +122,7 @@ impl Checkout {
     /// Returns `paths` with the `others` that they do not contain, and without those that the others contain.
     pub(crate) fn union(&self, paths: &[String], others: &[String]) -> Vec<String> {
         let is_within = |path: &String, all: &[String]| {
-            let place = self.place_of(path);
-            all.iter()
-                .filter_map(|outer| self.place_of(outer))
-                .any(|outer| place.as_ref().is_some_and(|place| place.starts_with(outer)))
+            all.iter().any(|outer| self.absolute(path).starts_with(self.absolute(outer)))
         };
         let added: Vec<String> =
             others.iter().filter(|path| !is_within(path, paths)).cloned().collect();
@@ -86,6 +136,10 @@ impl Checkout {
         at_base: &[Unrendered],
     ) -> anyhow::Result<bool> {
         let place = self.place_of(&input.file);
+        if place.is_none() && !self.is_of_commit() {
+            return Ok(true);
+        }
+
         let is_same = |old: &Unrendered| {
             self.place_of(&old.file) == place
                 && input.problem.has_cause_of(&old.problem)
@@ -93,6 +147,22 @@ impl Checkout {
         };
         Ok(!at_base.iter().any(is_same)
             || input.inputs.include_any(self.changed()?, &self.working_dir))
+    }
+
+    /// Whether an input of the base may have a database of which no object was read.
+    pub(crate) fn hides_database(&self, input: &Unrendered) -> bool {
+        if input.is_of_other_tool() {
+            return input.may_hold_database();
+        }
+        let Some(chart) = self.place_of(&input.file).filter(|file| file.ends_with("Chart.yaml"))
+        else {
+            return false;
+        };
+
+        // The dependencies that Chart.yaml names are judged as releases.
+        let templates = find_by_extension(&chart.with_file_name("templates"), MANIFEST_EXTENSIONS);
+        let mut files = templates.files.into_iter();
+        files.any(|file| read_file(&file).is_ok_and(|text| mentions_database(&text)))
     }
 
     /// Returns the files that were added, edited or removed since the commit.
@@ -104,31 +174,21 @@ impl Checkout {
         if let Some(files) = self.changed.get() {
             return Ok(files);
         }
-        let list = |arguments: &[&str]| {
-            git(Command::new("git")
-                .current_dir(&self.root)
-                .args(["-c", "core.fsmonitor=false"])
-                .args(arguments))
+        let files = match &self.kind {
+            Kind::Commit { id, .. } => git::changed_since(id, &self.root)?,
+            Kind::Directory => differing_files(&self.root, &self.copy),
+            Kind::Rendered => Vec::new(),
         };
-        let names = list(&[
-            "diff",
-            "--no-ext-diff",
-            "--no-renames",
-            "--name-only",
-            "-z",
-            &self.commit,
-            "--",
-        ])? + &list(&["ls-files", "--others", "--exclude-standard", "-z"])?;
-        let files = names.split_terminator('\0').map(|name| self.root.join(name));
-        Ok(self.changed.get_or_init(|| files.collect()))
+        Ok(self.changed.get_or_init(|| files))
     }
 
-    /// Gives a file of the commit the name that it has in the working tree.
+    /// Gives a file of the base the name that it has in the working tree.
     pub(crate) fn rename(&self, file: &mut String) {
+        if self.is_rendered() {
+            return;
+        }
         let path = normalize(&self.working_dir.join(&*file));
-        let path = path
-            .strip_prefix(self.scratch.root())
-            .map_or(path.clone(), |rest| self.root.join(rest));
+        let path = path.strip_prefix(&self.copy).map_or(path.clone(), |rest| self.root.join(rest));
         *file = path.strip_prefix(&self.working_dir).unwrap_or(&path).display().to_string();
     }
 
@@ -140,9 +200,33 @@ impl Checkout {
         paths: &[String],
         world: &[String],
     ) -> anyhow::Result<RepositoryObjects> {
+        if self.is_rendered() {
+            return self.read_rendered(args, reader, world);
+        }
         let args = self.arguments(args, paths)?;
         let mut objects = args.read(reader, &self.versions_of(paths), &self.versions_of(world))?;
         self.rename_files(&mut objects);
+        Ok(objects)
+    }
+
+    /// A pipeline that failed to render its base must not pass, although that would make every database new.
+    fn read_rendered(
+        &self,
+        args: &RepositoryArgs,
+        reader: &ManifestReader<'_>,
+        world: &[String],
+    ) -> anyhow::Result<RepositoryObjects> {
+        let args = RepositoryArgs { require_rendered: true, ..args.clone() };
+        let objects = args.read(reader, std::slice::from_ref(&self.name), world)?;
+
+        if let Some(failure) = objects.set.failures.first() {
+            bail!("failed to read --base: {failure}");
+        }
+        ensure!(
+            objects.clusters.iter().any(|cluster| !cluster.manifests.is_empty()),
+            "--base {} has no Kubernetes objects; check the command that rendered it",
+            self.name
+        );
         Ok(objects)
     }
 
@@ -155,22 +239,22 @@ impl Checkout {
         ensure!(!paths.is_empty(), "--base compares files, expected PATHS");
         ensure!(
             paths.iter().all(|path| path != "-"),
-            "--base compares files, expected paths instead of `-`"
+            "--base with a revision compares files, expected paths instead of `-`; to compare standard input, give --base a file"
         );
         if let Some(outside) = paths.iter().find(|path| self.place_of(path).is_none()) {
-            anyhow::bail!("{outside} is not in the repository of --base, {}", self.root.display());
+            bail!("{outside} is not in the repository of --base, {}", self.root.display());
         }
         let own_version = |file: &PathBuf| {
             self.place_of(file).filter(|own| own.is_file()).unwrap_or_else(|| file.clone())
         };
         Ok(RepositoryArgs {
-            no_ignore: true,
+            no_ignore: args.no_ignore || self.is_of_commit(),
             values: args.values.iter().map(own_version).collect(),
             project_excludes: (
                 self.place_of(&args.project_excludes.0).unwrap_or_default(),
                 args.project_excludes.1.clone(),
             ),
-            copied_dir: self.place_of("."),
+            copied_dir: Some(self.place_of(".").unwrap_or_else(|| self.working_dir.clone())),
             ..args.clone()
         })
     }
@@ -189,44 +273,18 @@ impl Checkout {
     }
 }
 
-/// Returns the commit at which the working tree left `commit`, so that a branch is not blamed for what its base
-/// has gained since. A shallow clone may not have that commit, and is then compared with `commit` itself.
-pub(crate) fn merge_base(commit: &str) -> String {
-    // During a merge, the working tree already has the changes of MERGE_HEAD.
-    let found = git(Command::new("git").args(["merge-base", commit, "HEAD", "MERGE_HEAD"]))
-        .or_else(|_| git(Command::new("git").args(["merge-base", commit, "HEAD"])));
-    found.as_deref().unwrap_or(commit).trim().to_owned()
-}
+/// Returns the files below `root` that differ from those below `copy`, or that only one of them has.
+fn differing_files(root: &Path, copy: &Path) -> Vec<PathBuf> {
+    let mut names = BTreeSet::new();
+    for dir in [root, copy] {
+        let mut walk = WalkBuilder::new(dir);
+        walk.hidden(false).git_global(false).filter_entry(|entry| entry.file_name() != ".git");
+        for entry in walk.build().flatten().filter(|entry| !entry.path().is_dir()) {
+            names.extend(entry.path().strip_prefix(dir).map(Path::to_owned));
+        }
+    }
 
-/// Writes the files of a commit to `copy`, without touching the repository's index.
-fn check_out(commit: &str, root: &Path, copy: &Path) -> anyhow::Result<()> {
-    let git_dir = copy.join(".git");
-    std::fs::create_dir_all(&git_dir)?;
-    let with_own_index = || {
-        let mut command = Command::new("git");
-        command.current_dir(root).env("GIT_INDEX_FILE", git_dir.join("index"));
-        command.args(["-c", "core.sparseCheckout=false"]);
-        command
-    };
-    git(with_own_index().args(["read-tree", commit]))?;
-    git(with_own_index().args([
-        "checkout-index",
-        "--all",
-        &format!("--prefix={}/", copy.display()),
-    ]))?;
-    // A deployer refers to this repository by the URL of a remote.
-    let config = read_file(&root.join(".git/config")).unwrap_or_default();
-    let remotes: Vec<&str> =
-        config.lines().filter(|line| line.trim().starts_with("url = ")).collect();
-    Ok(std::fs::write(git_dir.join("config"), remotes.join("\n"))?)
-}
-
-fn git(command: &mut Command) -> anyhow::Result<String> {
-    let output = command.stdin(Stdio::null()).output().context("failed to run git")?;
-    ensure!(
-        output.status.success(),
-        "git failed: {:?}",
-        String::from_utf8_lossy(&output.stderr).trim()
-    );
-    Ok(String::from_utf8_lossy(&output.stdout).into_owned())
+    let content = |dir: &Path, name: &Path| std::fs::read(dir.join(name)).ok();
+    names.retain(|name| content(root, name) != content(copy, name));
+    names.iter().map(|name| root.join(name)).collect()
 }

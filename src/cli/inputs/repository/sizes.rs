@@ -3,8 +3,8 @@
 use anyhow::ensure;
 use serde_json::Value;
 
-use super::deployers::is_deployer;
 use crate::cli::inputs::manifest::Manifest;
+use crate::gate::is_deployer;
 use crate::guard::deletion::may_hold_data;
 use crate::model::inventory::{Inventory, MAX_EXPANDED_PODS, Origin};
 

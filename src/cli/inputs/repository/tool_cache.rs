@@ -1,6 +1,6 @@
-//! The outputs of kustomize and Helm, which all passes over a repository and both of its revisions share.
+//! The outputs of kustomize and Helm, which the deployers of a repository and both of its revisions share.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -15,8 +15,6 @@ struct State {
     outputs: BTreeMap<String, String>,
     /// An error names files, so it holds only for the place at which it occurred.
     problems: BTreeMap<(String, PathBuf), Problem>,
-    /// The runs for which a sketch is not enough.
-    required: BTreeSet<String>,
 }
 
 impl ToolCache {
@@ -43,17 +41,5 @@ impl ToolCache {
             Err(problem) => drop(self.state().problems.insert(located, problem.clone())),
         }
         result
-    }
-
-    pub(super) fn require(&self, key: &str) {
-        self.state().required.insert(key.to_owned());
-    }
-
-    pub(super) fn is_required(&self, key: &str) -> bool {
-        self.state().required.contains(key)
-    }
-
-    pub(super) fn required_count(&self) -> usize {
-        self.state().required.len()
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 
 use super::Scan;
-use super::deployers::{ARGO, Deployment, is_deployer};
+use super::deployers::{ARGO, Deployment};
 use super::flux_settings::is_setting;
 use super::kustomization::directory;
 use super::parts::{Kind, Parts, Use};
@@ -14,6 +14,7 @@ use super::walk::SourceIgnore;
 use crate::base::object::Object;
 use crate::chaos::{self, ReferencedObjects};
 use crate::cli::inputs::manifest::Manifest;
+use crate::gate::is_deployer;
 
 /// Names of directories whose content is kept only to be read.
 const SHELVES: [&str; 15] = [
@@ -104,7 +105,7 @@ impl<'r> Rules<'r> {
             || is_in_flux_dir && self.ignored.iter().any(|rules| rules.matches(file))
         {
             Use::TurnedOff
-        } else if self.scan.is_shelved(file) {
+        } else if self.scan.is_shelved(file) || self.scan.test_inputs.contains(file) {
             Use::Shelved
         } else if self.has_deployers
             && (is_in_flux_dir || !file.ancestors().any(|dir| self.uncertain_dirs.contains(dir)))
@@ -234,8 +235,10 @@ impl Scan<'_> {
                 own.included.iter().cloned().chain([self.identity_of(&own.deployer.file)])
             })
             .collect();
-        let unread =
-            self.not_judged.iter().map(|input| (input.path.display().to_string(), input.has_chaos));
+        // Chaos is also applied by hand, and another tool deploys by itself.
+        let unread = self.not_judged.iter().map(|input| {
+            (input.path.display().to_string(), input.has_chaos || input.inputs.tool.is_some())
+        });
         let unread: Vec<_> = unread
             .chain(self.output.set.failures.iter().map(|failure| (failure.file.clone(), true)))
             .collect();
@@ -244,10 +247,10 @@ impl Scan<'_> {
             .iter()
             .filter(|root| !unread.is_empty() && rules.use_of(root) == Use::Applied);
         needed.extend(roots.flat_map(|root| self.files_read_for(root)));
-        let is_unused = |(name, has_chaos): &(String, bool)| {
+        let is_unused = |(name, needs_no_deployer): &(String, bool)| {
             let file = self.identity_of(name);
             let own = rules.use_of(&file);
-            own > if *has_chaos { Use::Unclaimed } else { Use::Applied }
+            own > if *needs_no_deployer { Use::Unclaimed } else { Use::Applied }
                 && !needed.contains(&file)
                 && !named_dirs.iter().any(|(dir, highest)| file.starts_with(dir) && own <= *highest)
         };

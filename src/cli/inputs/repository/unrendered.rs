@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::kustomization::{Kustomization, find_in};
 use super::scratch;
 use super::tools::ELLIPSIS;
-use super::walk::normalize;
+use crate::base::source::normalize;
 
 pub(super) const CORRECT_OR_EXCLUDE: &str = "correct it, or leave it out with --exclude";
 
@@ -28,6 +28,13 @@ pub(super) struct Inputs {
     pub(super) paths: Vec<PathBuf>,
     /// What does not come from those, such as the variables of a deployer. It is spelled alike in every revision.
     pub(super) settings: BTreeSet<String>,
+    pub(super) tool: Option<OtherTool>,
+}
+
+/// What the text of its inputs shows, if only another tool can render something.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct OtherTool {
+    pub(super) may_hold_database: bool,
 }
 
 /// An input that was not judged, before it is reported.
@@ -50,7 +57,7 @@ pub(crate) struct Unrendered {
 
 impl Inputs {
     pub(super) fn of(paths: impl IntoIterator<Item = PathBuf>) -> Self {
-        Self { paths: paths.into_iter().collect(), settings: BTreeSet::new() }
+        Self { paths: paths.into_iter().collect(), ..Self::default() }
     }
 
     /// Returns those of a kustomization and its bases. Of the directory of a base, only what it lists counts.
@@ -77,6 +84,17 @@ impl Inputs {
         let is_at =
             |file: &PathBuf, place: &PathBuf| file.starts_with(place) || place.starts_with(file);
         changed.iter().any(|file| places.iter().any(|place| is_at(file, place)))
+    }
+}
+
+impl Unrendered {
+    pub(crate) fn is_of_other_tool(&self) -> bool {
+        self.inputs.tool.is_some()
+    }
+
+    /// A broken manifest, kustomization or chart always may.
+    pub(crate) fn may_hold_database(&self) -> bool {
+        self.inputs.tool.is_none_or(|tool| tool.may_hold_database)
     }
 }
 

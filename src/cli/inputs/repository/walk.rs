@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::collections::{BTreeMap, HashSet};
 use std::io;
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 
 use anyhow::Context as _;
@@ -11,6 +11,8 @@ use ignore::gitignore::{Gitignore, GitignoreBuilder};
 use ignore::{DirEntry, WalkBuilder};
 
 use super::kustomization;
+use super::other_tools::Tool;
+use crate::base::source::normalize;
 use crate::cli::inputs::files::{DirListing, MANIFEST_EXTENSIONS, has_extension};
 
 /// Patterns in `.gitignore` syntax, and the directory that they are relative to.
@@ -203,18 +205,7 @@ impl Visited {
 }
 
 fn is_candidate(path: &Path) -> bool {
-    has_extension(path, MANIFEST_EXTENSIONS) || kustomization::has_reserved_name(path)
-}
-
-/// Removes `.` and `..` from a path, without resolving symlinks.
-pub(crate) fn normalize(path: &Path) -> PathBuf {
-    let mut normal = PathBuf::new();
-    for component in path.components() {
-        if component == Component::ParentDir && normal.file_name().is_some() {
-            normal.pop();
-        } else if component != Component::CurDir {
-            normal.push(component);
-        }
-    }
-    normal
+    has_extension(path, MANIFEST_EXTENSIONS)
+        || kustomization::has_reserved_name(path)
+        || Tool::of_name(path).is_some()
 }

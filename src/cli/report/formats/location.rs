@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use crate::base::source::SourceLocation;
 use crate::base::yaml::Position;
-use crate::cli::inputs::location::SourceLocation;
 
 /// A location in a file.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]

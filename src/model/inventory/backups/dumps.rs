@@ -10,7 +10,7 @@ use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::lenient::list;
-use crate::model::inventory::{EngineFacts, Origin};
+use crate::model::inventory::{EngineFacts, Origin, is_about_backups};
 use crate::operators::DatabaseOperator;
 
 pub(super) const DUMP_PROGRAMS: [&str; 8] = [
@@ -194,6 +194,14 @@ fn dumped_hosts<'j>(job: &'j Value, name: &str, namespace: &str) -> Vec<&'j str>
         |word: &&str| word.rsplit('/').next().is_some_and(|name| DUMP_PROGRAMS.contains(&name));
     let has_program = words.iter().any(is_dump);
     let mut hosts = if has_program { named_hosts(&words, namespace) } else { Vec::new() };
+    if !has_program && is_named_as_backup(job, name) {
+        // Its script is in its image, so only its owner can say that it dumps this host.
+        hosts = named_hosts(&words, namespace);
+        if !hosts.is_empty() {
+            hosts.push(UNKNOWN_HOST);
+        }
+    }
+
     let is_scheduled = job.get("spec").is_some() || words.contains(&"cronjob");
     let suggests_backup = is_scheduled
         && words.iter().chain([&name]).any(|word| word.contains("backup") || word.contains("dump"));
@@ -207,6 +215,13 @@ fn dumped_hosts<'j>(job: &'j Value, name: &str, namespace: &str) -> Vec<&'j str>
         }
     }
     hosts
+}
+
+/// Whether the name of a job, or one of its images, speaks of backups.
+fn is_named_as_backup(job: &Value, name: &str) -> bool {
+    let containers = list(job, "/spec/template/spec/containers");
+    let mut images = containers.iter().filter_map(|container| container["image"].as_str());
+    !containers.is_empty() && (is_about_backups(name) || images.any(is_about_backups))
 }
 
 /// Returns the database for which an operator creates a Secret of this name.

@@ -137,7 +137,7 @@ pub(in crate::model::inventory) fn of_release(
         facts.running.extend(of_namespace().flat_map(|tool| tool.running_backups()));
     }
     if world.origin == Origin::Manifests {
-        facts.unseen.get_or_insert(Unseen::Manifests);
+        facts.unseen.get_or_insert(possible_dump.map_or(Unseen::Manifests, Unseen::PossibleDump));
     } else if tools.cron_jobs.is_empty() && !tools.volumes.have_source(world) {
         facts.may_have_more(
             of_namespace().find_map(|tool| tool.without_volume_data()).or(possible_dump),

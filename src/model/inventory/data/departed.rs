@@ -26,6 +26,8 @@ pub(crate) struct Departed {
     pub(crate) annotations: Value,
     /// The name and size of each claim whose deletion would destroy its data.
     pub(crate) claims: Vec<(SharedStr, Option<u64>)>,
+    /// The other claims, whose volumes would be retained. A new workload can still mount them.
+    pub(crate) retained_claims: Vec<SharedStr>,
     /// The objects whose deletion would delete its last backup.
     pub(crate) backup_holders: Vec<Owner>,
     /// The image of its server, if a member was seen.
@@ -52,7 +54,8 @@ impl Departed {
         if let Some(time) = database.last_backup_time() {
             annotations["firebreak.dev/last-backup-time"] = json!(time);
         }
-        let volumes = data.volumes.iter().filter(|volume| volume.retained_as.is_none());
+        let (retained, others): (Vec<_>, Vec<_>) =
+            data.volumes.iter().partition(|volume| volume.retained_as.is_some());
         Some(Self {
             resource: data.resource.clone(),
             labels: to_json(&group.labels),
@@ -62,8 +65,13 @@ impl Departed {
                 .members
                 .iter()
                 .find_map(|member| Some(inventory.pod(*member).server()?.1.to_owned())),
-            claims: volumes.map(|volume| (volume.claim.clone(), volume.bytes)).collect(),
+            claims: others.iter().map(|volume| (volume.claim.clone(), volume.bytes)).collect(),
+            retained_claims: retained.iter().map(|volume| volume.claim.clone()).collect(),
         })
+    }
+
+    pub(crate) fn all_claims(&self) -> impl Iterator<Item = &str> {
+        self.claims.iter().map(|(name, _)| name).chain(&self.retained_claims).map(SharedStr::as_str)
     }
 
     /// Returns its claims, and its workload as if that were scaled to zero.
@@ -111,13 +119,15 @@ impl Inventory {
             let may_be_unread = stored.is_none()
                 && !store.is_listed(CLAIM)
                 && store.namespaces.contains_key(namespace);
+            let remains = |name: &SharedStr| {
+                let claim = stored.and_then(|all| all.get(name));
+                claim.map_or(may_be_unread, |claim| !claim.is_terminating)
+            };
             databases.retain_mut(|database| {
-                database.claims.retain(|(name, _)| {
-                    stored
-                        .and_then(|all| all.get(name))
-                        .map_or(may_be_unread, |claim| !claim.is_terminating)
-                });
-                !database.claims.is_empty() && !has_workload(store, namespace, &database.resource)
+                database.claims.retain(|(name, _)| remains(name));
+                database.retained_claims.retain(remains);
+                database.all_claims().next().is_some()
+                    && !has_workload(store, namespace, &database.resource)
             });
             !databases.is_empty()
         });

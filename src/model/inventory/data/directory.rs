@@ -10,6 +10,9 @@ use crate::model::inventory::objects::lenient::{is_set, list, text};
 /// Name of the volume by which a trimmed pod, which has no mounts, remembers such a directory.
 pub(in crate::model::inventory) const RECORDED: &str = "firebreak-unmounted-data";
 
+/// The variable that moves the data directory of PostgreSQL.
+pub(in crate::model::inventory) const VARIABLE: &str = "PGDATA";
+
 /// Parts of arguments that can move the data directory.
 const RELOCATIONS: [&str; 7] =
     ["-D", "-f", "config", "data_directory", "datadir", "dbpath", "defaults"];
@@ -20,6 +23,34 @@ pub(in crate::model::inventory) fn unmounted(pod: &Value) -> Option<&str> {
     if let Some(recorded) = volumes.iter().find(|volume| volume["name"] == RECORDED) {
         return recorded["hostPath"]["path"].as_str();
     }
+    if may_be_moved(pod) { None } else { unmounted_as_written(pod) }
+}
+
+/// Returns the directory that would go with the pod, if only the variables from `envFrom` can prevent that.
+pub(in crate::model::inventory) fn unmounted_unless_moved(pod: &Value) -> Option<&str> {
+    if may_be_moved(pod) { unmounted_as_written(pod) } else { None }
+}
+
+/// Whether a Secret or a ConfigMap may give the official image of PostgreSQL another data directory.
+fn may_be_moved(pod: &Value) -> bool {
+    let Some(server) = list(pod, "/spec/containers").first() else { return false };
+
+    is_set(server, "/envFrom")
+        && official_name(server) == "postgres"
+        && list(server, "/env").iter().all(|variable| variable["name"] != VARIABLE)
+}
+
+fn official_image(container: &Value) -> Image<'_> {
+    let image = text(container, "/image").trim_start_matches("docker.io/");
+    Image(image.split_once("library/").map_or(image, |(_, name)| name))
+}
+
+fn official_name(container: &Value) -> &str {
+    official_image(container).path()
+}
+
+fn unmounted_as_written(pod: &Value) -> Option<&str> {
+    let volumes = list(pod, "/spec/volumes");
     // A client or an exporter may use the same image in a later container.
     let server = list(pod, "/spec/containers").first()?;
     let (directory, image_volume) = data_directory(server).or_else(|| {
@@ -47,6 +78,9 @@ pub(in crate::model::inventory) fn unmounted(pod: &Value) -> Option<&str> {
 pub(in crate::model::inventory) fn is_on(pod: &Value, volume: &str) -> bool {
     let Some(server) = list(pod, "/spec/containers").first() else { return false };
     let Some((directory, _)) = data_directory(server) else { return false };
+    if may_be_moved(pod) {
+        return false;
+    }
 
     list(server, "/volumeMounts").iter().any(|mount| {
         mount["name"] == volume && Path::new(directory).starts_with(text(mount, "/mountPath"))
@@ -65,16 +99,15 @@ pub(in crate::model::inventory) fn record(pod: &Value, trimmed: &mut Value) {
 /// Returns the data directory of a container and the volume of its image, unless something that was
 /// not read can move the data.
 fn data_directory(container: &Value) -> Option<(&str, &'static str)> {
-    let image = text(container, "/image").trim_start_matches("docker.io/");
-    let image = image.split_once("library/").map_or(image, |(_, name)| name);
-    let name = Image(image).path();
+    let image = official_image(container);
+    let name = official_name(container);
     // Only the official images are known to declare a volume, and that of PostgreSQL depends on its version.
     if !["mariadb", "mongo", "mysql", "postgres"].contains(&name)
-        || name == "postgres" && Image(image).version().is_none()
+        || name == "postgres" && image.version().is_none()
     {
         return None;
     }
-    let image_volume = Image(image).volume()?;
+    let image_volume = image.volume()?;
 
     let mut arguments = list(container, "/args").iter().filter_map(Value::as_str);
     let mut mounts = list(container, "/volumeMounts").iter().map(|mount| text(mount, "/mountPath"));
@@ -85,9 +118,8 @@ fn data_directory(container: &Value) -> Option<(&str, &'static str)> {
         return None;
     }
     let directory =
-        match list(container, "/env").iter().rfind(|variable| variable["name"] == "PGDATA") {
+        match list(container, "/env").iter().rfind(|variable| variable["name"] == VARIABLE) {
             Some(variable) => variable["value"].as_str().filter(|path| !path.contains('$'))?,
-            None if name == "postgres" && is_set(container, "/envFrom") => return None,
             None => image_volume,
         };
     Some((directory, image_volume))
@@ -102,7 +134,7 @@ pub(super) fn bitnami_directory(container: &Value) -> Option<&'static str> {
     let image = text(container, "/image");
     let may_move = |variable: &Value| {
         let name = text(variable, "/name");
-        name == "PGDATA"
+        name == VARIABLE
             || name.ends_with("_DIR")
             || name.ends_with("_EXTRA_FLAGS") && variable["value"] != ""
     };

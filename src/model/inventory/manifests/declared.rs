@@ -43,6 +43,8 @@ pub(crate) struct Declared {
     pub(crate) owns_backups: bool,
     /// The version that its values ask for.
     pub(crate) version: Option<String>,
+    /// The name and the version of the chart that installs it. The version may be a range, or empty.
+    pub(crate) chart: Option<(String, String)>,
     /// Whether the inventory has its assumed members, in groups of their own.
     pub(crate) has_members: bool,
     /// For a chart, the first claim of each of its workloads.
@@ -155,6 +157,7 @@ impl Declaration<'_> {
                 .into_iter()
                 .find_map(|field| self.values.pointer(field))
                 .map(|version| version.as_str().map_or_else(|| version.to_string(), str::to_owned)),
+            chart: None,
             has_members: false,
             regenerated_password: None,
             claims: [self.values, &self.values["primary"], &self.values["master"]]
@@ -206,6 +209,7 @@ pub(crate) fn find(world: &World<'_>, inventory: &Inventory) -> Declarations {
             let implied = source.map(|(chart, values)| {
                 templates.for_chart(chart, &release.name, release.namespace, &values, world.store)
             });
+            declared.chart = Some((release.chart.to_owned(), release.version.to_owned()));
             declared.regenerated_password = regenerated_password(release, &declared.group.unit);
             if declared.claims.is_empty() {
                 declared.claims.extend(implied.iter().flatten().filter_map(Implied::first_claim));
@@ -291,6 +295,19 @@ fn other_store(name: &str) -> Option<&'static str> {
 /// Returns the store that an image runs, if firebreak knows nothing else about it.
 pub(in crate::model::inventory) fn other_store_of_image(image: &str) -> Option<&'static str> {
     other_store(basename(image))
+}
+
+/// Whether text that cannot be parsed names an engine, or a chart that brings one.
+pub(crate) fn mentions_database(text: &str) -> bool {
+    let text = text.to_lowercase();
+    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-');
+    let words: BTreeSet<&str> = words.collect();
+    words.into_iter().any(|word| {
+        word == "statefulset"
+            || !TABLE["bundles"][word].is_null()
+            // A chart with `keys` has a name that is too common to tell.
+            || !is_listed("withoutData", word) && engine_of(word, Some(&Value::Null)).is_some()
+    })
 }
 
 /// Returns the engine that a chart of this name installs. Its values are `None` if some are unknown.

@@ -24,7 +24,7 @@ pub(crate) struct Release<'w> {
     pub(crate) object: &'w Object,
     pub(crate) chart: &'w str,
     /// The version of the chart, or a range. Empty if it is unknown.
-    version: &'w str,
+    pub(super) version: &'w str,
     /// The URL that Argo CD fetches the chart from. Empty for the other tools, which run Helm against the cluster.
     pub(super) argo_repository: &'w str,
     pub(crate) name: String,
@@ -34,10 +34,15 @@ pub(crate) struct Release<'w> {
     pub(in crate::model::inventory) is_complete: bool,
 }
 
+/// Whether the objects of a release's chart are among the manifests.
+pub(crate) fn is_rendered(release: &Object) -> bool {
+    release.value()[RELEASE_CONTENTS]["rendered"] == true
+}
+
 pub(crate) fn releases<'w>(world: &World<'w>) -> Vec<Release<'w>> {
     let objects = RELEASE_KINDS.iter().flat_map(|(group, kind)| world.store.all(group, kind));
     let of_object = |object: &'w Object| match object.reference().kind.as_str() {
-        "HelmRelease" if object.value()[RELEASE_CONTENTS]["rendered"] == true => Vec::new(),
+        "HelmRelease" | "HelmChart" if is_rendered(object) => Vec::new(),
         "HelmRelease" => vec![of_flux(object, world)],
         "HelmChart" => vec![of_helm_chart(object)],
         "ApplicationSet" => of_argo(object, &object.value()["spec"]["template"]["spec"]),

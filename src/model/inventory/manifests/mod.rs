@@ -9,3 +9,4 @@ pub(super) mod declared;
 pub(super) mod declared_members;
 pub(super) mod volume_requests;
 pub(crate) mod planned_backups;
+pub(super) mod secrets;

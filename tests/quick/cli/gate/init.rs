@@ -82,7 +82,8 @@ fn init_extends_a_project_file_and_drafts_nothing_beside_other_policies() {
 #[test]
 fn new_risk_fails_the_same_command_until_it_is_accepted() {
     let repository = repository();
-    assert_output(&gate(&repository), 0, &["already in HEAD", "shop/orders (NoBackup)"]);
+    assert_output(&gate(&repository), 0, &["already in HEAD"]);
+    assert_lacks(&gate(&repository), "NoBackup");
     repository.write("apps/sales.yaml", &database("sales"));
     assert_output(
         &gate(&repository),

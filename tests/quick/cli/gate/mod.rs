@@ -3,8 +3,12 @@
 mod base;
 mod defaults;
 mod init;
+mod layouts;
 mod permissions;
+mod policies;
 mod random_edits;
+mod references;
+mod rendered;
 mod sources;
 mod unjudged;
 

@@ -67,8 +67,8 @@ fn schedule(cron: &str) -> Value {
 fn red_repository_fails_only_on_new_findings() {
     let repository = repository(&database("orders"));
     repository.write("apps/old.yaml", &kill("old", "orders")).commit();
-    assert_output(&check(&repository), 0, &["PodChaos shop/old"]);
-    assert_output(&risks(&repository), 0, &["NoBackup"]);
+    assert_output(&check(&repository), 0, &["already in HEAD, and so no failure (findings: 2)"]);
+    assert_output(&risks(&repository), 0, &["already in HEAD"]);
     assert_fails_for(&check(repository.write("apps/new.yaml", &kill("new", "orders"))), "shop/new");
     assert_fails_for(&risks(repository.write("apps/sales.yaml", &database("sales"))), "shop/sales");
 }

@@ -52,3 +52,23 @@ fn workload_of_any_kind_on_the_claims_of_a_deleted_one_is_compared_with_that() {
     let deployment = in_shop("apps/v1", "Deployment", "other", &json!({"spec": {"template": pod}}));
     assert_denied(&create(&deployment), "from version 16 to 17");
 }
+
+#[test]
+fn workload_on_a_claim_with_a_retained_volume_is_compared_too() {
+    let bound = json!({"spec": {"volumeName": "volume"}});
+    let spec = json!({"persistentVolumeReclaimPolicy": "Retain", "claimRef": {"namespace": "shop", "name": "data-db-0"}});
+    let volume = json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "volume"}, "spec": spec});
+    let running = stateful_set("postgresql", "postgres:16.3", 1)
+        .with("PersistentVolumeClaim", "data-db-0", &bound)
+        .and(volume);
+    let gone = running.clone().without("StatefulSet", "db").without("Pod", "db");
+    let mut inventory = gone.cache().inventory();
+    gone.cache().remember_departed(&mut inventory, &running.cache().inventory());
+
+    let view = View { inventory: inventory.into(), policies: gone.policies().into() };
+    let upgraded = merged(manifest(&running), &image("postgres:17.0"));
+    assert_denied(
+        &judge(&view, &request("CREATE", &Value::Null, &upgraded)),
+        "from version 16 to 17",
+    );
+}

@@ -2,39 +2,45 @@
 
 use jiff::Timestamp;
 
-use super::gate::Gate;
-use super::old_findings::Behavior;
-use super::verdicts::ClusterVerdicts;
+use super::world::identities;
+use super::{Behavior, ClusterIdentity, Known, World};
 use crate::admit::{Context, admit};
+use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::short_list;
 use crate::base::request::Request;
-use crate::cli::inputs::policies::is_policy_kind;
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
-impl Gate<'_> {
-    /// `worlds` are the clusters of the base that stand for the one in `context`.
-    pub(super) fn judge_by_both(
+impl<'k> Known<'k> {
+    /// Returns the clusters of the base that stand for one of the change, each with its own world and policies.
+    pub(crate) fn worlds_of(
         &self,
-        worlds: &[&ClusterVerdicts],
+        cluster: &ClusterIdentity,
+        clusters: &[&ClusterIdentity],
+    ) -> Vec<&'k World<'k>> {
+        let worlds = self.base.own_worlds();
+        let positions = cluster.counterparts(clusters, &identities(worlds));
+        positions.into_iter().map(|position| &worlds[position]).collect()
+    }
+
+    /// `worlds` are the clusters of the base that stand for the one in `context`.
+    pub(crate) fn judge_by_both(
+        &self,
+        worlds: &[&World<'_>],
         context: Context<'_>,
         request: &Request,
         now: Timestamp,
     ) -> Verdict {
         let mut verdict = admit(context, request, now);
-        if verdict.passed.is_some()
-            || verdict.decision == Decision::Deny
-            || request.object.iter().any(is_policy_kind)
-        {
+        let is_policy = request.target.group == GROUP
+            && [POLICY, EXEMPTION].contains(&request.target.kind.as_str());
+        if verdict.passed.is_some() || verdict.decision == Decision::Deny || is_policy {
             return verdict;
         }
-        let behavior = Behavior::of(request, &verdict);
-        let earlier =
-            self.clusters.iter().flat_map(|cluster| cluster.verdicts_on(&verdict.subject));
-        let unchanged: Vec<_> =
-            earlier.filter(|old| self.is_unchanged(old, behavior.as_ref())).collect();
+
+        let unchanged = self.unchanged(&verdict.subject, Behavior::of(request, &verdict).as_ref());
         // To allow chaos that is already there, a change has to weaken something, which is reported by itself.
-        if unchanged.iter().any(|old| old.verdict.decision == Decision::Deny) {
+        if unchanged.iter().any(|(_, old)| old.verdict.decision == Decision::Deny) {
             return verdict;
         }
         let found = worlds.iter().find_map(|world| {
@@ -53,12 +59,12 @@ impl Gate<'_> {
 
     fn denial_by_policies(
         &self,
-        world: &ClusterVerdicts,
+        world: &World<'_>,
         context: Context<'_>,
         request: &Request,
         now: Timestamp,
     ) -> Option<Violation> {
-        let verdict = admit(Context { policies: &world.rules.set, ..context }, request, now);
+        let verdict = admit(Context { policies: world.policies, ..context }, request, now);
         if verdict.decision != Decision::Deny {
             return None;
         }
@@ -66,7 +72,7 @@ impl Gate<'_> {
         Some(Self::self_allowed(
             format!(
                 "the policies of {} deny it for {reasons}, and only those of this change allow it",
-                self.base.checkout.name
+                self.base.name
             ),
             "merge the change of the policy or the Exemption first, in a pull request of its own",
         ))
@@ -74,13 +80,12 @@ impl Gate<'_> {
 
     fn denial_in_world(
         &self,
-        world: &ClusterVerdicts,
+        world: &World<'_>,
         context: Context<'_>,
         request: &Request,
     ) -> Option<Violation> {
-        let in_base =
-            Context { inventory: &world.loaded.inventory, policies: &world.rules.set, ..context };
-        let verdict = admit(in_base, request, world.loaded.now);
+        let in_base = Context { inventory: world.inventory, policies: world.policies, ..context };
+        let verdict = admit(in_base, request, world.now);
         // The base may well lack an object that the chaos refers to, such as its ServiceAccount.
         let mut denials = verdict.enforced(Enforcement::Deny);
         let denial =
@@ -88,7 +93,7 @@ impl Gate<'_> {
         Some(Self::self_allowed(
             format!(
                 "as {} has the cluster, it is denied for {}: {}; only this change's edits of workloads, labels or the snapshot allow it",
-                self.base.checkout.name,
+                self.base.name,
                 denial.reason_name(),
                 denial.message
             ),

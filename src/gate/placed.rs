@@ -1,16 +1,14 @@
 //! Which deployer applies each object, and whether it deletes one that leaves Git or cannot be updated.
 
 use std::fmt;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::sync::Arc;
 
 use serde_json::Value;
 
-use super::deployers::{Deployment, strings};
-use super::parts::{Parts, Use};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::User;
-use crate::cli::inputs::location::SourceLocation;
+use crate::base::source::SourceLocation;
 use crate::model::inventory::flux_release_name;
 
 const FLUX_PREFIX: &str = "kustomize.toolkit.fluxcd.io";
@@ -30,6 +28,10 @@ pub(crate) struct Placed {
     /// The file of its overlay or its topmost deployer, or else its own, from the root of the repository.
     pub(crate) part: PathBuf,
     pub(crate) is_applied: bool,
+    /// Whether it was read as it is written, because its kustomization could not be built.
+    pub(crate) is_unrendered: bool,
+    /// The positions of the clusters that it is applied to.
+    pub(crate) clusters: Vec<usize>,
 }
 
 /// A Kustomization, a HelmRelease, an Application, or one that an ApplicationSet generates.
@@ -50,21 +52,28 @@ pub(crate) enum Pruning {
     Never,
 }
 
-impl Placed {
-    pub(super) fn all_of(parts: &Parts, root: &Path) -> Vec<Self> {
-        let mut all = Vec::new();
-        for part in &parts.all {
-            let deployer = parts.deployment_of(part).map(Deployer::of);
-            all.extend(part.objects.iter().map(|(position, own)| Self {
-                object: parts.manifests[*position].object.clone(),
-                source: (&parts.manifests[*position]).into(),
-                deployer: deployer.clone().filter(|_| *own == Use::Applied),
-                part: part.file.strip_prefix(root).unwrap_or(&part.file).to_owned(),
-                is_applied: *own == Use::Applied,
-            }));
-        }
-        all
-    }
+/// Whether an object tells Flux or Argo CD to deploy something.
+pub(crate) fn is_deployer(object: &Object) -> bool {
+    object.is(FLUX_PREFIX, "Kustomization")
+        || object.is("helm.toolkit.fluxcd.io", "HelmRelease")
+        || object.is("argoproj.io", "Application")
+        || object.is("argoproj.io", "ApplicationSet")
+}
+
+/// Whether an object stands for a chart that only a Chart.yaml or a kustomization names. No user has written it.
+pub(crate) fn is_stand_in(object: &Object) -> bool {
+    object.is("helm.cattle.io", "HelmChart") && object.value()["spec"].get("releaseName").is_some()
+}
+
+/// Returns the sources of an Application's spec. `sources` takes precedence over `source`.
+pub(crate) fn argo_sources(spec: &Value) -> Vec<&Value> {
+    let several: Vec<&Value> = spec["sources"].as_array().into_iter().flatten().collect();
+    let single = spec.get("source").or(spec.pointer("/sourceHydrator/drySource"));
+    if several.is_empty() { Vec::from_iter(single) } else { several }
+}
+
+fn strings(list: &Value) -> impl Iterator<Item = &str> {
+    list.as_array().into_iter().flatten().filter_map(Value::as_str)
 }
 
 /// Returns what identifies an object to its controller. Flux uninstalls a release whose effective name or
@@ -99,28 +108,15 @@ fn has_flux_mark(object: &Object, name: &str, value: &str) -> bool {
 }
 
 impl Deployer {
-    pub(super) fn of(deployment: &Deployment) -> Self {
-        let Deployment { deployer, source, .. } = deployment;
-        let is_set = deployer.object.reference().kind == "ApplicationSet";
-        Self {
-            object: Arc::new(deployer.object.clone()),
-            file: deployer.file.clone(),
-            generated_for: source
-                .dir
-                .strip_prefix(&source.root)
-                .ok()
-                .filter(|_| is_set)
-                .map(PathBuf::from),
-        }
+    /// `generated_for` is the directory of one of an ApplicationSet's Applications.
+    pub(crate) fn new(object: &Object, file: &str, generated_for: Option<PathBuf>) -> Self {
+        Self { object: Arc::new(object.clone()), file: file.to_owned(), generated_for }
     }
 
     /// Returns a deployer as it is among the objects of a repository.
     pub(crate) fn from_placed(placed: &Placed) -> Option<Self> {
-        (placed.is_applied && super::deployers::is_deployer(&placed.object)).then(|| Self {
-            object: Arc::new(placed.object.clone()),
-            file: placed.source.file.clone(),
-            generated_for: None,
-        })
+        (placed.is_applied && is_deployer(&placed.object))
+            .then(|| Self::new(&placed.object, &placed.source.file, None))
     }
 
     pub(crate) fn is_same(&self, other: &Self) -> bool {
@@ -232,7 +228,7 @@ impl Deployer {
                 spec["chart"]["spec"]["chart"].as_str().or(spec["chartRef"]["name"].as_str());
             return chart.filter(|name| !name.contains('/')).map(|name| (name, &spec["values"]));
         }
-        let mut sources = super::argo::sources(spec).into_iter();
+        let mut sources = argo_sources(spec).into_iter();
         sources
             .find_map(|source| Some((source["chart"].as_str()?, &source["helm"]["valuesObject"])))
     }

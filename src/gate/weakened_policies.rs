@@ -3,20 +3,30 @@
 
 use std::collections::BTreeSet;
 
+use super::{Located, Placed};
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::advice::Advice;
 use crate::base::object::Object;
-use crate::cli::inputs::location::SourceLocation;
-use crate::cli::inputs::manifest::Manifest;
-use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
-use crate::cli::inputs::repository::pruning::Placed;
+use crate::base::source::SourceLocation;
 use crate::guard::policy::{Enforcement, Reason, Violation, weakening};
 
 /// Number of changes that a message names.
 const MAX_CHANGES: usize = 6;
 
-/// A policy or an Exemption, and where it was found.
-pub(crate) type Located<'o> = (&'o Object, SourceLocation);
+/// Annotation that says why the change which adds it allows more.
+pub(crate) const RELAXED_BECAUSE: &str = "firebreak.dev/relaxed-because";
+
+/// Returns the reason in an object's annotation, unless it is blank.
+pub(crate) fn reason_of(object: &Object) -> Option<&str> {
+    object.annotation(RELAXED_BECAUSE).map(str::trim).filter(|reason| !reason.is_empty())
+}
+
+/// Returns a policy in Deny mode.
+pub(crate) fn as_enforced(policy: &Object) -> Object {
+    let mut value = policy.value().clone();
+    json_patch::merge(&mut value, &serde_json::json!({"spec": {"enforcement": "Deny"}}));
+    Object::new(value).unwrap_or_else(|_| policy.clone())
+}
 
 /// A policy that is not known to allow as little as before.
 pub(crate) struct WeakenedPolicy {
@@ -87,10 +97,6 @@ pub(crate) fn with_reason(violation: Violation, reason: Option<&str>) -> Violati
         },
         None => violation,
     }
-}
-
-pub(crate) fn located(manifests: &[Manifest]) -> Vec<Located<'_>> {
-    manifests.iter().map(|manifest| (&manifest.object, manifest.into())).collect()
 }
 
 pub(crate) fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {

@@ -1,5 +1,7 @@
 //! The rule for deletions that applies to a database which no policy guards.
 
+use std::sync::LazyLock;
+
 use jiff::Timestamp;
 use serde_json::json;
 
@@ -12,29 +14,28 @@ use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet};
 use crate::model::inventory::Inventory;
 
-/// Returns the policy that applies if no other guards deletions.
-pub(super) fn fallback_policy() -> PolicySet {
+/// The policy that applies if no other guards deletions.
+static FALLBACK: LazyLock<PolicySet> = LazyLock::new(|| {
     let policy = Object::new(json!({
         "apiVersion": format!("{GROUP}/{VERSION}"), "kind": POLICY, "metadata": {"name": "default-deletions"},
         "spec": {"deletions": {"require": "Backup", "evenIfDataStays": false, "keepVolumes": false}},
     }));
     PolicySet::in_force(&policy)
-}
+});
 
 /// Returns the verdict of the policies, or the denial of the fallback if they leave a database unguarded.
 pub(super) fn judge_with_fallback(
     request: &Request,
     inventory: &Inventory,
     policies: &PolicySet,
-    fallback: &PolicySet,
     now: Timestamp,
 ) -> Verdict {
     let by = |policies| admit(Context::preview(inventory, policies), request, now);
-    let verdict = by(policies);
+    let verdict = by(if policies.guards_deletions() { policies } else { &FALLBACK });
     if verdict.decision == Decision::Deny || !is_unguarded(request, inventory, policies) {
         return verdict;
     }
-    let by_fallback = by(fallback);
+    let by_fallback = by(&FALLBACK);
     if by_fallback.decision == Decision::Deny { by_fallback } else { verdict }
 }
 

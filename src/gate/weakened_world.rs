@@ -4,15 +4,11 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
-use super::gate::Gate;
-use super::removals::finding;
-use super::verdicts::{ClusterVerdicts, LocatedVerdict};
+use super::weakened_policies::{RELAXED_BECAUSE, with_reason};
+use super::{Commit, Finding, World, is_missing_from};
 use crate::api::policy::edition::effective_spec;
+use crate::api::policy::{GROUP, POLICY};
 use crate::base::object::{Object, api_version, short_list};
-use crate::cli::commands::review::weakening::with_reason;
-use crate::cli::inputs::is_missing_from;
-use crate::cli::inputs::policy_candidates::RELAXED_BECAUSE;
-use crate::cli::inputs::repository::pruning::Placed;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::model::inventory::{Group, GroupId, Inventory, Labels, Namespace, TRUSTED_NAMESPACES};
 
@@ -29,7 +25,7 @@ struct Edit {
 
 /// One cluster, at the base and after the change.
 struct Worlds<'w> {
-    base: &'w ClusterVerdicts,
+    base: &'w World<'w>,
     before: &'w Inventory,
     after: &'w Inventory,
     /// The world of the changed files, if they declare a database that their snapshot lacks.
@@ -43,17 +39,13 @@ struct Worlds<'w> {
 }
 
 /// Takes each cluster of the base with its successor.
-pub(super) fn find(
-    gate: &Gate<'_>,
-    pairs: &[(&ClusterVerdicts, &ClusterVerdicts)],
-    placed: &[Placed],
-) -> anyhow::Result<Vec<LocatedVerdict>> {
-    let world = &gate.run.args.inputs.meant.world;
+pub(super) fn find(commit: &Commit<'_>, pairs: &[(&World<'_>, &World<'_>)]) -> Vec<Finding> {
+    let has_snapshot = commit.before.has_snapshot || commit.after.has_snapshot;
     let mut edits = BTreeMap::new();
     for (base, head) in pairs.iter().filter(|(base, _)| !base.identity.is_manual) {
-        Worlds::of(base, head, !world.is_empty() || !gate.base.world.is_empty())
-            .compare(&mut edits);
+        Worlds::of(base, head, has_snapshot).compare(&mut edits);
     }
+
     let mut found = Vec::new();
     for ([group, kind, namespace, name], edit) in edits {
         let metadata = if namespace.is_empty() {
@@ -61,18 +53,18 @@ pub(super) fn find(
         } else {
             json!({"name": name, "namespace": namespace})
         };
-        let subject = Object::new(
-            json!({"apiVersion": api_version(&group, "v1"), "kind": kind, "metadata": metadata}),
-        )?;
-        let manifest = placed.iter().find(|placed| {
+        let subject =
+            json!({"apiVersion": api_version(&group, "v1"), "kind": kind, "metadata": metadata});
+        let Ok(subject) = Object::new(subject) else { continue };
+        let manifest = commit.after.objects.iter().find(|placed| {
             let own = placed.object.reference();
             [&own.kind, &own.namespace, &own.name] == [&kind, &namespace, &name]
         });
-        let remedy = match manifest.filter(|_| world.is_empty()) {
-            Some(_) => format!(
+        let remedy = match manifest {
+            Some(_) if !commit.after.has_snapshot => format!(
                 "if that is meant, give it the annotation `{RELAXED_BECAUSE}` with a new reason"
             ),
-            None => {
+            Some(_) | None => {
                 "if that is meant, give .firebreak.yaml a new reason, as `relaxedBecause: REASON`"
                     .to_owned()
             }
@@ -84,13 +76,10 @@ pub(super) fn find(
             ..Violation::new(Reason::PolicyWeakened)
         };
         let source =
-            manifest.map_or_else(|| gate.project_location(), |placed| placed.source.clone());
-        found.push(LocatedVerdict::at(
-            source,
-            finding(&subject, with_reason(violation, edit.reason.as_deref())),
-        ));
+            manifest.map_or_else(|| commit.project_file.clone(), |placed| placed.source.clone());
+        found.push(Finding::of(source, &subject, with_reason(violation, edit.reason.as_deref())));
     }
-    Ok(found)
+    found
 }
 
 fn new_reason(old: Option<&str>, new: Option<&str>) -> Option<String> {
@@ -98,18 +87,19 @@ fn new_reason(old: Option<&str>, new: Option<&str>) -> Option<String> {
 }
 
 impl<'w> Worlds<'w> {
-    fn of(base: &'w ClusterVerdicts, head: &'w ClusterVerdicts, has_snapshot: bool) -> Self {
+    fn of(base: &'w World<'w>, head: &'w World<'w>, has_snapshot: bool) -> Self {
         let mut worlds = Self {
             base,
-            before: &base.loaded.inventory,
-            after: &head.loaded.inventory,
-            declared: head.declared.as_ref(),
+            before: base.inventory,
+            after: head.inventory,
+            declared: head.declared,
             has_snapshot,
             opt_ins: Vec::new(),
             expressions: String::new(),
         };
-        for policy in base.selection.applied().filter(|candidate| candidate.is_policy()) {
-            let spec = effective_spec(&policy.object);
+        let applied = base.applied.iter().map(|applied| applied.located.0);
+        for policy in applied.filter(|object| object.is(GROUP, POLICY)) {
+            let spec = effective_spec(policy);
             let opt_in = ["label", "value"].map(|field| spec["limits"]["optIn"][field].as_str());
             if let [Some(label), Some(value)] = opt_in {
                 worlds.opt_ins.push((label.to_owned(), value.to_owned()));
@@ -273,7 +263,7 @@ impl<'w> Worlds<'w> {
         if is_scaled_up || old.database.is_some() && new.database.is_none() {
             return Vec::new();
         }
-        let policies = self.base.rules.set.policies().iter();
+        let policies = self.base.policies.policies().iter();
         policies
             .filter(|policy| policy.strictest_enforcement() != Enforcement::Audit)
             .filter(|policy| {

@@ -2,21 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::removals::finding;
-use super::verdicts::LocatedVerdict;
-use crate::cli::commands::review::weakening::with_reason;
-use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
-use crate::cli::inputs::repository::pruning::Placed;
+use super::weakened_policies::{RELAXED_BECAUSE, reason_of, with_reason};
+use super::{Finding, Placed};
+use crate::api::installation::{DATA_GUARD_NAME, NAME, PODS_GUARD_NAME};
 use crate::guard::policy::{Enforcement, Reason, Violation};
-use crate::server::manifests::{NAME, PODS_GUARD_NAME, data_guard};
 
 const WEBHOOKS: &str = "ValidatingWebhookConfiguration";
 
 /// The kind and name of each configuration of a guard, and what it guards.
 const GUARDS: [(&str, &str, &str); 3] = [
     (WEBHOOKS, PODS_GUARD_NAME, "pods"),
-    (WEBHOOKS, data_guard::NAME, "data"),
-    ("MutatingWebhookConfiguration", data_guard::NAME, "data"),
+    (WEBHOOKS, DATA_GUARD_NAME, "data"),
+    ("MutatingWebhookConfiguration", DATA_GUARD_NAME, "data"),
 ];
 
 fn name(placed: &Placed) -> &str {
@@ -24,7 +21,7 @@ fn name(placed: &Placed) -> &str {
 }
 
 /// Reports the guards and installations that a change no longer deploys.
-pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
+pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
     let mut found = by_uninstalling(base, head);
     found.extend(by_removing_guards(base, head));
     found
@@ -45,7 +42,7 @@ fn is_installation(placed: &Placed) -> bool {
 }
 
 /// Reports each part from which a change removes firebreak itself, after which no policy is enforced.
-fn by_uninstalling(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
+fn by_uninstalling(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
     let before: Vec<&Placed> = base.iter().filter(|placed| is_installation(placed)).collect();
     let after: Vec<&Placed> = head.iter().filter(|placed| is_installation(placed)).collect();
     // A named path counts as applied even after its deployer is gone.
@@ -77,7 +74,7 @@ fn applied<'p>(all: &'p [Placed], kind: &str, wanted: &str) -> Vec<&'p Placed> {
 }
 
 /// Reports each guard on pods or on data that a change removes, while firebreak itself stays.
-fn by_removing_guards(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
+fn by_removing_guards(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
     // A configuration that has only moved leaves as many of its name.
     let removed = |kind: &str, wanted: &str| {
         let mut before = applied(base, kind, wanted);
@@ -110,7 +107,7 @@ fn by_removing_guards(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
 }
 
 /// Returns the finding for a removed part of firebreak, which is a warning if the base has a reason for it.
-fn removal(subject: &Placed, message: &str) -> LocatedVerdict {
+fn removal(subject: &Placed, message: &str) -> Finding {
     let violation = Violation {
         message: message.to_owned(),
         remedy: format!(
@@ -120,5 +117,5 @@ fn removal(subject: &Placed, message: &str) -> LocatedVerdict {
         ..Violation::new(Reason::PolicyWeakened)
     };
     let violation = with_reason(violation, reason_of(&subject.object));
-    LocatedVerdict::at(subject.source.clone(), finding(&subject.object, violation))
+    Finding::of(subject.source.clone(), &subject.object, violation)
 }

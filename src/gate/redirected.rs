@@ -1,15 +1,12 @@
 //! Finds a deployer that a change points at other files or at another cluster. The gate has read only this checkout,
 //! so it cannot tell what then becomes of the databases and policies that the deployer has applied.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::removals::finding;
-use super::verdicts::LocatedVerdict;
+use super::weakened_policies::{RELAXED_BECAUSE, reason_of, with_reason};
+use super::{Deployer, Finding, Placed, is_deployer};
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::object::Object;
-use crate::cli::commands::review::weakening::with_reason;
-use crate::cli::inputs::policy_candidates::{RELAXED_BECAUSE, reason_of};
-use crate::cli::inputs::repository::pruning::{Deployer, Placed};
 use crate::guard::deletion::may_hold_data;
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
@@ -25,34 +22,21 @@ const FIELDS: [(&str, bool); 8] = [
     ("/sources/1/targetRevision", true),
 ];
 
-pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
+pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
     let matters = |object: &Object| {
         object.is(GROUP, POLICY)
             || !object.reference().namespace.is_empty() && may_hold_data(object)
     };
     let at_stake: Vec<&Placed> =
         base.iter().filter(|old| old.deployer.is_some() && matters(&old.object)).collect();
+    let deployers = head.iter().rev().filter(|new| is_deployer(&new.object));
+    let successors: BTreeMap<_, _> =
+        deployers.map(|new| ((new.object.reference(), &new.part), new)).collect();
+
     let mut found = Vec::new();
     let mut seen = BTreeSet::new();
-    for old in base {
-        let Some(deployer) =
-            Deployer::from_placed(old).filter(|deployer| deployer.remote_chart().is_none())
-        else {
-            continue;
-        };
-        let is_its_own = |placed: &&&Placed| {
-            placed
-                .deployer
-                .as_ref()
-                .is_some_and(|own| own.is_same(&deployer) && own.file == deployer.file)
-        };
-        let Some(applied) = at_stake.iter().find(is_its_own) else {
-            continue;
-        };
-        let is_successor = |new: &&Placed| {
-            new.object.reference() == old.object.reference() && new.part == old.part
-        };
-        let Some(new) = head.iter().find(is_successor) else {
+    for old in base.iter().filter(|old| is_deployer(&old.object)) {
+        let Some(new) = successors.get(&(old.object.reference(), &old.part)) else {
             continue;
         };
         let [before, after] = [old, new].map(|placed| &placed.object.value()["spec"]);
@@ -61,6 +45,20 @@ pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
         else {
             continue;
         };
+
+        let Some(deployer) =
+            Deployer::from_placed(old).filter(|deployer| deployer.remote_chart().is_none())
+        else {
+            continue;
+        };
+        let is_applied_by_it = |placed: &&&Placed| {
+            let other = placed.deployer.as_ref();
+            other.is_some_and(|other| other.is_same(&deployer) && other.file == deployer.file)
+        };
+        let Some(applied) = at_stake.iter().find(is_applied_by_it) else {
+            continue;
+        };
+
         let violation = Violation {
             message: format!(
                 "the change edits spec{}, so this checkout does not show what becomes of {}",
@@ -75,9 +73,10 @@ pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<LocatedVerdict> {
         };
         let reason = reason_of(&new.object).filter(|reason| reason_of(&old.object) != Some(reason));
         if seen.insert((&new.source.file, new.source.line)) {
-            found.push(LocatedVerdict::at(
+            found.push(Finding::of(
                 new.source.clone(),
-                finding(&new.object, with_reason(violation, reason)),
+                &new.object,
+                with_reason(violation, reason),
             ));
         }
     }

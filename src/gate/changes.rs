@@ -4,15 +4,17 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-use crate::cli::inputs::repository::pruning::{
-    Deployer, Placed, Pruning, identity, is_reinstalled,
-};
-use crate::cli::inputs::repository::walk::normalize;
+use super::placed::{Deployer, Placed, Pruning, identity, is_reinstalled};
+use crate::base::object::Object;
+use crate::base::source::normalize;
+use crate::guard::update;
 
 /// What has become of an object of the base revision.
 pub(super) enum Change<'p> {
     /// Its deployer still applies it.
     Kept(&'p Placed),
+    /// Another workload runs its database, on the same claims. The object is the old workload with the pods of that one.
+    TakenOver(&'p Placed, Object),
     Removed(Removal),
 }
 
@@ -66,23 +68,23 @@ struct Deployers<'p> {
 }
 
 impl<'p> Deployers<'p> {
-    fn of(base: &'p [Placed], head: &'p [Placed]) -> Self {
-        let applying = |all: &'p [Placed]| {
+    fn of(base: &[&'p Placed], head: &[&'p Placed]) -> Self {
+        let applying = |all: &[&'p Placed]| {
             let with_place = |own: &'p Placed| Some((own.deployer.clone()?, Place::of(own)));
-            let mut found: Vec<_> = all.iter().filter_map(with_place).collect();
+            let mut found: Vec<_> = all.iter().copied().filter_map(with_place).collect();
             found.dedup_by(|(one, here), (other, there)| {
                 here.part == there.part && here.file == there.file && one.is_same(other)
             });
             found
         };
-        let declared = |all: &'p [Placed]| {
+        let declared = |all: &[&'p Placed]| {
             let with_place = |own: &'p Placed| {
                 Some((
                     Deployer::from_placed(own)?,
                     Place { part: &own.part, file: &own.source.file },
                 ))
             };
-            all.iter().filter_map(with_place).collect::<Vec<_>>()
+            all.iter().copied().filter_map(with_place).collect::<Vec<_>>()
         };
         Self {
             applying: applying(base),
@@ -122,9 +124,17 @@ fn is_successor(old: &Placed, new: &Placed, needs_same_file: bool) -> bool {
         && !is_reinstalled(&old.object, &new.object)
 }
 
-pub(super) fn changes<'p>(base: &'p [Placed], head: &'p [Placed]) -> Vec<(&'p Placed, Change<'p>)> {
+pub(crate) fn removes_anything(base: &[Placed], head: &[Placed]) -> bool {
+    let head: Vec<&Placed> = head.iter().collect();
+    between(base, &head).iter().any(|(_, change)| matches!(change, Change::Removed(_)))
+}
+
+pub(super) fn between<'p>(
+    base: &'p [Placed],
+    head: &[&'p Placed],
+) -> Vec<(&'p Placed, Change<'p>)> {
     let mut unmatched = BTreeMap::<_, Vec<&Placed>>::new();
-    for new in head {
+    for &new in head {
         unmatched.entry(identity(&new.object)).or_default().push(new);
     }
     let mut changes = Vec::new();
@@ -146,12 +156,56 @@ pub(super) fn changes<'p>(base: &'p [Placed], head: &'p [Placed]) -> Vec<(&'p Pl
             found.is_none()
         });
     }
-    let added: Vec<&Placed> = unmatched.into_values().flatten().collect();
-    let deployers = Deployers::of(base, head);
+    if missing.is_empty() {
+        return changes;
+    }
+
+    // Only an added object of the same kind or the same namespace can stand for a missing one.
+    let mut by_kind = BTreeMap::<&str, Vec<&Placed>>::new();
+    let mut by_namespace = BTreeMap::<&str, Vec<&Placed>>::new();
+    for new in unmatched.into_values().flatten() {
+        let reference = new.object.reference();
+        by_kind.entry(&reference.kind).or_default().push(new);
+        if reference.group == "apps" {
+            by_namespace.entry(&reference.namespace).or_default().push(new);
+        }
+    }
+
+    let deployers = Deployers::of(&base.iter().collect::<Vec<_>>(), head);
     for old in missing {
-        changes.push((old, Change::Removed(removal(old, &added, &deployers))));
+        let reference = old.object.reference();
+        let of_kind = by_kind.get(reference.kind.as_str()).map_or(&[][..], Vec::as_slice);
+        if of_kind.iter().any(|new| is_rendering_of(old, new)) {
+            continue;
+        }
+
+        let workloads = by_namespace.get(reference.namespace.as_str()).into_iter().flatten();
+        let takeover = workloads.copied().find_map(|new| takeover(old, new));
+        let change = takeover.unwrap_or_else(|| Change::Removed(removal(old, of_kind, &deployers)));
+        changes.push((old, change));
     }
     changes
+}
+
+/// Whether an object may be what kustomize makes of one that it could not build at the base. It may have got a
+/// namespace, a prefix or a suffix.
+fn is_rendering_of(old: &Placed, new: &Placed) -> bool {
+    old.is_unrendered
+        && new.is_applied
+        && new.object.reference().name.contains(&old.object.reference().name)
+}
+
+fn takeover<'p>(old: &Placed, new: &'p Placed) -> Option<Change<'p>> {
+    // With another deployer or overlay, it may be in another cluster, and the claim may be deleted on the way.
+    let is_in_same_place = match (&old.deployer, &new.deployer) {
+        (Some(before), Some(after)) => before.is_same(after) && old.part == new.part,
+        (None, None) => old.part.parent() == new.part.parent(),
+        _ => false,
+    };
+    if !new.is_applied || !is_in_same_place {
+        return None;
+    }
+    Some(Change::TakenOver(new, update::as_update(&old.object, &new.object)?))
 }
 
 fn removal(old: &Placed, added: &[&Placed], deployers: &Deployers<'_>) -> Removal {

@@ -1,0 +1,145 @@
+//! The lines that `init` prints for a pipeline, also if a repository needs another tool to be rendered.
+
+use std::collections::BTreeSet;
+use std::io::{self, Write};
+use std::path::Path;
+
+use crate::base::advice::shell_quote;
+use crate::base::source::normalize;
+use crate::cli::inputs::files::read_file;
+use crate::cli::inputs::repository::git;
+use crate::cli::inputs::repository::other_tools::Tool;
+use crate::cli::inputs::repository::walk::PathFilter;
+
+/// What keeps firebreak from seeing all of a repository by itself.
+#[derive(Default)]
+struct Needs {
+    /// The tools that it does not imitate, each with a command that prints manifests.
+    renderers: BTreeSet<(Tool, String)>,
+    /// The directories of the charts that have dependencies.
+    wrapper_charts: BTreeSet<String>,
+    has_flux_charts: bool,
+    has_argo_charts: bool,
+}
+
+fn quoted(path: &Path) -> String {
+    let path = normalize(path).display().to_string();
+    shell_quote(if path.is_empty() { "." } else { &path }).to_string()
+}
+
+fn render_command(tool: Tool, file: &Path) -> Option<String> {
+    let dir = file.parent()?;
+    match tool {
+        Tool::Helmfile if dir.ends_with("helmfile.d") => {
+            Some(format!("helmfile --file {} template", quoted(dir)))
+        }
+        Tool::Helmfile => Some(format!("helmfile --file {} template", quoted(file))),
+        Tool::Fleet => Some(format!("fleet test {}", quoted(dir))),
+        Tool::Jsonnet if file.ends_with("jsonnetfile.json") => None,
+        Tool::Jsonnet if dir.join("spec.json").is_file() => {
+            Some(format!("tk show --dangerous-allow-redirect {}", quoted(dir)))
+        }
+        Tool::Jsonnet => Some(format!("jsonnet --yaml-stream --jpath vendor {}", quoted(file))),
+    }
+}
+
+impl Needs {
+    fn of(dir: &Path) -> Self {
+        let mut needs = Self::default();
+        for file in PathFilter::without_excludes().walk(dir).files {
+            let text = read_file(&file).unwrap_or_default();
+            let has_line = |wanted: &str| text.lines().any(|line| line.trim_end() == wanted);
+
+            if let Some(tool) = Tool::of_file(&file, &text) {
+                needs.renderers.extend(render_command(tool, &file).map(|command| (tool, command)));
+            } else if file.ends_with("Chart.yaml") && has_line("dependencies:") {
+                needs.wrapper_charts.extend(file.parent().map(quoted));
+            }
+            needs.has_flux_charts |= has_line("kind: HelmRelease");
+            needs.has_argo_charts |= has_line("kind: ApplicationSet")
+                || has_line("kind: Application") && text.contains("chart:");
+        }
+        needs
+    }
+}
+
+/// Writes the commands that gate a pull request. `policies` are the files with the policies of the project in `dir`.
+pub(super) fn write(dir: &Path, policies: &Path, out: &mut dyn Write) -> io::Result<()> {
+    let needs = Needs::of(dir);
+    let branch = main_branch();
+    let branch = shell_quote(&branch);
+    let check_out =
+        format!("git worktree add --detach ../base \"$(git merge-base {branch} HEAD)\"");
+    writeln!(
+        out,
+        "\nCommit that, and run this in CI for each pull request. It fails only on what the change makes worse:\n"
+    )?;
+
+    if !needs.renderers.is_empty() {
+        writeln!(out, "  set -e\n  render() {{")?;
+        for (_, command) in &needs.renderers {
+            writeln!(out, "    echo ---; {command}")?;
+        }
+        writeln!(out, "  }}\n  {check_out}")?;
+        writeln!(out, "  (cd ../base; render) > ../before.yaml\n  render > ../after.yaml")?;
+        writeln!(out, "  firebreak check ../after.yaml --base ../before.yaml")?;
+        writeln!(out, "  firebreak check {} --base {branch}", quoted(policies))?;
+
+        let tools: BTreeSet<&str> = needs.renderers.iter().map(|(tool, _)| tool.name()).collect();
+        writeln!(
+            out,
+            "\nfirebreak does not render {}, so it compares the output. Make `render` print all that one cluster gets, with the options \
+             that you deploy with, and repeat the comparison for each cluster. The last line gates the policies.\n\n\
+             To see what is wrong today, run `firebreak risks ../after.yaml`.",
+            Vec::from_iter(tools).join(" or ")
+        )?;
+        return Ok(());
+    }
+
+    if needs.wrapper_charts.is_empty() {
+        writeln!(out, "  firebreak check --base {branch}")?;
+    } else {
+        let charts = Vec::from_iter(needs.wrapper_charts).join(" ");
+        writeln!(out, "  set -e\n  {check_out}\n  for chart in {charts}; do")?;
+        writeln!(out, "    for side in . ../base; do")?;
+        writeln!(
+            out,
+            "      if [ -d \"$side/$chart\" ]; then helm dependency update \"$side/$chart\"; fi"
+        )?;
+        writeln!(out, "    done\n  done\n  firebreak check --base ../base")?;
+        writeln!(
+            out,
+            "\nfirebreak downloads nothing, so Helm fetches the dependencies of both sides."
+        )?;
+    }
+
+    let remote = [
+        (needs.has_flux_charts, "HelmReleases", "flux-local build all --enable-helm ."),
+        (
+            needs.has_argo_charts,
+            "Applications and ApplicationSets",
+            "argocd app manifests NAME --revision \"$(git rev-parse HEAD)\"",
+        ),
+    ];
+    for (_, kinds, command) in remote.iter().filter(|(is_used, ..)| *is_used) {
+        writeln!(
+            out,
+            "\nOf the remote charts of {kinds}, that sees only the values. To compare their templates too, add:\n\n  \
+             [ -d ../base ] || {check_out}\n  (cd ../base && {command}) > ../before.yaml\n  {command} > ../after.yaml\n  \
+             firebreak check ../after.yaml --base ../before.yaml"
+        )?;
+    }
+    writeln!(
+        out,
+        "\nTo see what is wrong today, run `firebreak check` and `firebreak risks {}`.",
+        quoted(dir)
+    )
+}
+
+/// Returns the branch into which pull requests are most likely merged.
+fn main_branch() -> String {
+    let exists = |name: &&str| git::resolve_commit(name).is_ok();
+    let usual = ["origin/main", "origin/master", "main", "master"].into_iter().find(exists);
+    git::output_of(&["symbolic-ref", "--short", "refs/remotes/origin/HEAD"])
+        .unwrap_or_else(|_| usual.unwrap_or("origin/main").to_owned())
+}

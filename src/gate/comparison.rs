@@ -1,0 +1,123 @@
+//! Compares one cluster before and after a commit.
+
+use std::cell::OnceCell;
+use std::collections::BTreeMap;
+
+use super::changes::Change;
+use super::{Commit, Deployer, Finding, Judgement, Placed, World};
+use crate::api::policy::GROUP;
+use crate::base::object::Object;
+use crate::base::request::{Operation, Request, User};
+use crate::guard::judge::{Decision, Verdict};
+use crate::guard::policy::PolicySet;
+use crate::model::inventory::{Inventory, Origin, is_profile};
+
+/// What a revision declares for one cluster.
+pub(super) struct Declared<'d> {
+    pub(super) objects: Vec<&'d Placed>,
+    profiles: &'d [Object],
+    /// Most commits leave most clusters alone, so this is built only when it is needed.
+    inventory: OnceCell<Inventory>,
+}
+
+impl<'d> Declared<'d> {
+    pub(super) fn by_cluster(all: &'d [Placed], profiles: &'d [Object]) -> BTreeMap<usize, Self> {
+        let mut clusters = BTreeMap::new();
+        for placed in all {
+            for cluster in &placed.clusters {
+                let empty = || Self { objects: Vec::new(), profiles, inventory: OnceCell::new() };
+                clusters.entry(*cluster).or_insert_with(empty).objects.push(placed);
+            }
+        }
+        clusters
+    }
+
+    /// Returns the cluster as it would be if all ran as it is written.
+    pub(super) fn inventory(&self) -> &Inventory {
+        self.inventory.get_or_init(|| {
+            let objects = self.objects.iter().map(|placed| &placed.object);
+            let objects =
+                objects.filter(|object| object.reference().group != GROUP || is_profile(object));
+            let objects: Vec<Object> = objects.chain(self.profiles).cloned().collect();
+            Inventory::from_objects(&objects, Origin::Manifests)
+        })
+    }
+}
+
+pub(super) struct Comparison<'c> {
+    pub(super) commit: &'c Commit<'c>,
+    /// `None` if the base could not be judged.
+    pub(super) before: Option<&'c World<'c>>,
+    pub(super) after: &'c World<'c>,
+    /// What the base declares.
+    pub(super) declared: &'c Declared<'c>,
+}
+
+impl<'c> Comparison<'c> {
+    /// Judges what has become of each object that the base deploys to this cluster.
+    pub(super) fn judge(&self, changes: &[&(&Placed, Change<'_>)], judgement: &mut Judgement) {
+        for (old, change) in changes {
+            let (place, verdicts) = match change {
+                Change::Kept(new) => (*new, self.of_update(old, new)),
+                Change::TakenOver(new, as_update) => (*new, self.of_takeover(old, new, as_update)),
+                Change::Removed(removal) => (*old, self.of_removal(old, removal)),
+            };
+
+            if matches!(change, Change::Removed(_)) && self.commit.broken.is_some() {
+                if verdicts.iter().any(|verdict| verdict.decision == Decision::Deny) {
+                    judgement.doubt = Some(format!(
+                        "this can no longer be read or rendered, so it is unknown whether the change removes {}; correct it first",
+                        old.object.reference()
+                    ));
+                }
+                continue;
+            }
+            let locate = |verdict| Finding::at(place.source.clone(), verdict);
+            judgement.findings.extend(verdicts.into_iter().map(locate));
+        }
+    }
+
+    /// Returns the cluster or the snapshot, if one was given.
+    pub(super) fn cluster(&self) -> Option<&'c Inventory> {
+        self.commit.has_cluster.then_some(self.after.inventory)
+    }
+
+    /// Returns what the requests of a sync would meet.
+    pub(super) fn inventory(&self) -> &'c Inventory {
+        self.cluster().unwrap_or_else(|| self.declared.inventory())
+    }
+
+    /// Returns the verdict of the cluster's policies. A commit cannot allow itself, so a denial by those of the base stands.
+    pub(super) fn by_both_policies(
+        &self,
+        judge: impl Fn(&PolicySet) -> Option<Verdict>,
+    ) -> Option<Verdict> {
+        let is_denial = |verdict: &Verdict| verdict.decision == Decision::Deny;
+
+        let verdict = judge(self.after.policies);
+        if verdict.as_ref().is_some_and(is_denial) {
+            return verdict;
+        }
+        let earlier = self.before.and_then(|before| judge(before.policies));
+        earlier.filter(is_denial).or(verdict)
+    }
+}
+
+/// Returns the request with which a sync updates an object, or without `new` deletes it.
+pub(super) fn sync_request(
+    old: &Object,
+    new: Option<&Object>,
+    deployer: Option<&Deployer>,
+) -> Request {
+    // Without a known deployer, any sync stands for it.
+    let user = deployer.map_or_else(
+        || User::service_account("flux-system", "kustomize-controller"),
+        Deployer::user,
+    );
+    Request {
+        operation: if new.is_some() { Operation::Update } else { Operation::Delete },
+        object: new.cloned(),
+        old_object: Some(old.clone()),
+        ..Request::create(old.clone(), user)
+    }
+}

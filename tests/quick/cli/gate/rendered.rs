@@ -1,0 +1,210 @@
+//! The gate compares rendered output, and says what it could not read.
+
+use serde_json::{Value, json};
+
+use super::{DATABASE_FILE, Repository, assert_lacks, assert_output, assert_passes, database};
+use super::{flux, gate, in_shop, repository};
+use crate::support::command::TempDir;
+use crate::support::objects::{list_of, merged};
+
+const HELMFILE: &str =
+    "releases:\n  - {name: orders, chart: bitnami/postgresql, version: 15.5.38}\n";
+
+pub(super) fn with_version(name: &str, version: &str) -> Value {
+    let image = format!("ghcr.io/cloudnative-pg/postgresql:{version}");
+    merged(database(name), &json!({"spec": {"imageName": image}}))
+}
+
+fn settings() -> Value {
+    in_shop("v1", "ConfigMap", "settings", &json!({}))
+}
+
+#[test]
+fn standard_input_is_compared_with_a_file_outside_any_repository() {
+    let before = list_of(&[with_version("orders", "16.4"), settings()]).to_string();
+    let dir = TempDir::with(&[("before.yaml", &before)]);
+    let compare = |after: &[Value]| {
+        dir.run_with_stdin(&["check", "-", "--base", "before.yaml"], &list_of(after).to_string())
+    };
+
+    let unchanged = compare(&[with_version("orders", "16.5"), settings()]);
+    assert_output(&unchanged, 0, &["compared with before.yaml (databases: 1 before, 1 after;"]);
+    assert_output(
+        &compare(&[with_version("orders", "17.0"), settings()]),
+        1,
+        &["MajorVersionChanged"],
+    );
+    assert_output(&compare(&[settings()]), 1, &["before.yaml:1: Cluster shop/orders is denied"]);
+}
+
+#[test]
+fn base_that_failed_to_render_is_an_error() {
+    let after = database("orders").to_string();
+    let dir = TempDir::with(&[
+        ("empty.yaml", ""),
+        ("cut.yaml", "apiVersion: v1\nkind: ["),
+        ("after.yaml", &after),
+    ]);
+
+    for base in ["empty.yaml", "cut.yaml", "missing.yaml"] {
+        assert_output(&dir.run(&["check", "after.yaml", "--base", base]), 2, &["--base", base]);
+    }
+}
+
+#[test]
+fn directories_are_compared_cluster_by_cluster() {
+    let [old, new] = ["16.4", "17.0"].map(|version| with_version("orders", version).to_string());
+    let dir = TempDir::with(&[
+        ("before/dev/db.yaml", &new),
+        ("before/prod/db.yaml", &old),
+        ("after/dev/db.yaml", &new),
+        ("after/prod/db.yaml", &old),
+    ]);
+    let compare = || dir.run(&["check", "after", "--base", "before"]);
+    assert_output(&compare(), 0, &["databases: 2 before, 2 after"]);
+
+    dir.add("after/prod/db.yaml", &new);
+    assert_output(&compare(), 1, &["after/prod/db.yaml:1: Cluster shop/orders is denied"]);
+    assert_output(
+        &dir.run(&["check", ".", "--base", "before"]),
+        2,
+        &["inside the checked directory"],
+    );
+}
+
+#[test]
+fn revision_wins_over_a_directory_of_its_name() {
+    let repository = repository();
+    repository.git(&["branch", "apps"]);
+    repository.remove(DATABASE_FILE);
+
+    assert_output(&repository.0.run(&["check", "--base", "apps"]), 1, &["DeletionUnconfirmed"]);
+}
+
+#[test]
+fn change_to_the_inputs_of_another_tool_does_not_pass_if_they_name_a_database() {
+    for (file, values, tool) in [
+        ("deploy/helmfile.yaml", "deploy/values/orders.yaml.gotmpl", "helmfile"),
+        ("deploy/helmfile.d/10-data.yaml.gotmpl", "deploy/values.yaml", "helmfile"),
+        ("deploy/fleet.yaml", "deploy/values.yaml", "Fleet"),
+        ("deploy/main.jsonnet", "deploy/lib/db.libsonnet", "jsonnet"),
+    ] {
+        let repository = repository();
+        repository.0.add(file, HELMFILE);
+        repository.0.add(values, "size: 1\n");
+        repository.commit();
+        let cause = format!("firebreak does not render {tool}");
+        assert_output(&repository.0.run(&["check"]), 2, &[&cause]);
+
+        repository.0.add("deploy/README.md", "More words.\n");
+        assert_output(&gate(&repository), 0, &["not rendered, and untouched by the change (1)"]);
+
+        repository.0.add(values, "size: 2\n");
+        assert_output(&gate(&repository), 2, &["the change touches this", &cause]);
+        assert_output(&gate(repository.remove(values)), 2, &["the change touches this"]);
+
+        repository.0.add(file, "releases: []\n");
+        assert_output(&gate(&repository), 2, &["the change touches this"]);
+        assert_output(&gate(repository.remove(file)), 2, &["the change removes this"]);
+    }
+}
+
+#[test]
+fn inputs_of_another_tool_that_name_no_database_are_only_listed() {
+    let repository = Repository::with(&[(DATABASE_FILE, &database("orders"))]);
+    repository.0.add("dns/fleet.yaml", "helm: {chart: external-dns, version: 1.0.0}\n");
+    repository.commit();
+
+    repository.0.add("dns/fleet.yaml", "helm: {chart: external-dns, version: 2.0.0}\n");
+    assert_output(&repository.check(&[]), 0, &["not rendered, but naming no database (1)"]);
+}
+
+#[test]
+fn lines_that_init_prints_for_helmfile_catch_the_removal_of_a_release() {
+    let repository = Repository::with(&[]);
+    let outer = TempDir::with(&[]);
+    repository.remove("policy.yaml").0.add("helmfile.yaml", HELMFILE);
+    repository.0.add("rendered.txt", &list_of(&[database("orders"), settings()]).to_string());
+    repository.git(&["branch", "--move", "--force", "main"]);
+    let printed = repository.0.run(&["init"]).out;
+    repository.commit();
+
+    // The lines write beside the working tree, and this stand-in for helmfile prints a file of the revision.
+    let lines: Vec<&str> = printed.lines().filter(|line| line.starts_with("  ")).collect();
+    let script = format!(
+        "git clone --quiet \"$1\" work && cd work && eval \"$3\"\nhelmfile() {{ cat rendered.txt; }}\nprogram=$2\nfirebreak() {{ \"$program\" \"$@\"; }}\n{}",
+        lines.join("\n")
+    );
+    let run_pipeline = |edit: &str| {
+        let mut shell = outer.command("sh");
+        shell.args(["-c", &format!("rm -rf work base\n{script}"), "sh"]);
+        shell.arg(repository.0.path()).arg(crate::support::command::binary()).arg(edit);
+        shell.output().unwrap().into()
+    };
+
+    assert_output(&run_pipeline("true"), 0, &["databases: 1 before, 1 after"]);
+    let removal = format!("echo '{}' > rendered.txt", settings());
+    assert_output(&run_pipeline(&removal), 1, &["Cluster shop/orders is denied"]);
+}
+
+fn release(chart: &str, version: &str, values: &Value) -> Value {
+    let spec = json!({"chart": {"spec": {"chart": chart, "version": version}}, "values": values});
+    in_shop("helm.toolkit.fluxcd.io/v2", "HelmRelease", "orders", &json!({"spec": spec}))
+}
+
+fn upgrade(before: &[Value], after: &[Value]) -> crate::support::command::CommandOutput {
+    let repository = Repository::with(&[
+        ("sync.yaml", &flux("apps", &json!({}))),
+        ("apps/db.yaml", &list_of(before)),
+    ]);
+    repository.write("apps/db.yaml", &list_of(after)).check(&[])
+}
+
+#[test]
+fn new_version_of_an_unrendered_chart_with_a_database_is_never_silent() {
+    let none = json!({});
+    let keycloak =
+        upgrade(&[release("keycloak", "22.2.6", &none)], &[release("keycloak", "23.0.0", &none)]);
+    assert_output(&keycloak, 0, &["moves the chart keycloak from version 22.2.6 to 23.0.0"]);
+
+    let without_database =
+        upgrade(&[release("podinfo", "6.0.0", &none)], &[release("podinfo", "7.0.0", &none)]);
+    assert_passes(&without_database);
+    assert_lacks(&without_database, "moves the chart");
+}
+
+#[test]
+fn major_version_is_found_in_the_source_of_a_chart_and_in_its_values() {
+    let by_reference = json!({"spec": {"chartRef": {"kind": "OCIRepository", "name": "chart"}}});
+    let by_reference = in_shop("helm.toolkit.fluxcd.io/v2", "HelmRelease", "orders", &by_reference);
+    let with_tag = |tag: &str| {
+        let spec = json!({"url": "oci://registry-1.docker.io/bitnamicharts/postgresql", "ref": {"tag": tag}});
+        let source = in_shop(
+            "source.toolkit.fluxcd.io/v1",
+            "OCIRepository",
+            "chart",
+            &json!({"spec": spec}),
+        );
+        [by_reference.clone(), source]
+    };
+    assert_output(&upgrade(&with_tag("15.5.38"), &with_tag("16.0.0")), 1, &["MajorVersionChanged"]);
+
+    let with_value =
+        |version: &str| [release("cluster", "0.3.1", &json!({"version": {"postgresql": version}}))];
+    assert_output(&upgrade(&with_value("16"), &with_value("17")), 1, &["MajorVersionChanged"]);
+}
+
+#[test]
+fn conflicting_fixtures_beyond_the_limit_are_refused_by_name() {
+    let definitions: Vec<Value> =
+        (0..33).map(|minor| with_version("orders", &format!("16.{minor}"))).collect();
+    let dir = TempDir::with(&[("tests/all.yaml", &list_of(&definitions).to_string())]);
+    assert_output(
+        &dir.run(&["check", "."]),
+        2,
+        &["33 differing definitions", "limit is 32", "tests/all.yaml"],
+    );
+
+    dir.add("tests/all.yaml", &list_of(&definitions[1..]).to_string());
+    assert_output(&dir.run(&["check", "."]), 0, &[]);
+}
