@@ -2,10 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::Commit;
 use super::comparison::Declared;
+use super::{Commit, Placed, Revision};
+use crate::api::policy::GROUP;
 use crate::base::object::{escape_to_one_line, short_list};
+use crate::guard::deletion::may_hold_data;
 use crate::guard::policy::PolicySet;
+use crate::guard::update::declared_engine;
 use crate::model::inventory::{Group, Inventory};
 
 /// Returns the databases of an inventory, with those of which only a declaration is known.
@@ -30,7 +33,7 @@ pub(crate) fn unprotected(inventory: &Inventory, policies: &PolicySet) -> Vec<St
         }
         match selectors().find_map(|protects| protects.exception(group)) {
             Some(reason) => {
-                lines.push(format!("no policy protects {group}, which is excepted: {reason}"))
+                lines.push(format!("no policy protects {group}, which is excepted: {reason}"));
             }
             None => unexplained.push(group.to_string()),
         }
@@ -43,6 +46,23 @@ pub(crate) fn unprotected(inventory: &Inventory, policies: &PolicySet) -> Vec<St
         ));
     }
     lines.iter().map(|line| escape_to_one_line(line)).collect()
+}
+
+/// Names the workloads of an API that no supported Kubernetes serves. No database is recognized in those.
+fn retired_workloads(objects: &[Placed]) -> Option<String> {
+    let is_retired =
+        |placed: &&Placed| placed.is_applied && placed.object.is("extensions", "Deployment");
+    let names: BTreeSet<String> = objects
+        .iter()
+        .filter(is_retired)
+        .map(|placed| placed.object.reference().to_string())
+        .collect();
+
+    names.first()?;
+    Some(format!(
+        "warning: not compared, because Kubernetes no longer serves their API version: {}; change it to apps/v1",
+        short_list(names)
+    ))
 }
 
 /// Returns the lines that say how many databases were compared, and what could not be read at the base.
@@ -58,36 +78,76 @@ pub(super) fn of_commit(
         ));
     }
 
-    let mut counts = [0, 0];
-    for ((count, revision), declared) in
-        counts.iter_mut().zip([commit.before, commit.after]).zip(declared)
-    {
-        // The worlds of a snapshot also have databases that are not in the files.
-        let inventories: Vec<(String, &Inventory)> = if commit.has_cluster
-            || revision.worlds.is_empty()
-        {
-            declared.iter().map(|(cluster, all)| (cluster.to_string(), all.inventory())).collect()
-        } else {
-            let deployed = revision.worlds.iter().filter(|world| !world.identity.is_manual);
-            deployed.map(|world| (world.identity.name.clone(), world.inventory)).collect()
-        };
+    lines.extend(retired_workloads(commit.after.objects));
 
-        let mut seen = BTreeSet::new();
-        for (cluster, inventory) in &inventories {
-            seen.extend(databases(inventory).map(|group| (cluster, group.resource(), &group.unit)));
-        }
-        *count = seen.len();
+    let [before, after] = [(commit.before, declared[0]), (commit.after, declared[1])]
+        .map(|(revision, declared)| names_of_databases(commit, revision, declared));
+    if commit.is_rendered {
+        lines.extend(without_namespace(commit.after.objects));
     }
 
-    let [before, after] = counts;
-    if before == 0 {
+    // The deployer may leave one in its cluster, which is no finding.
+    let kept: BTreeSet<&String> = after.iter().map(|(_, database)| database).collect();
+    let mut gone: BTreeSet<&String> = before.iter().map(|(_, database)| database).collect();
+    gone.retain(|database| !kept.contains(database));
+    if !gone.is_empty() {
+        lines.push(format!("no longer in the files: {}", short_list(gone)));
+    }
+
+    let mut objects = commit.before.objects.iter();
+    let has_only_policies = objects.all(|placed| placed.object.reference().group == GROUP);
+    if before.is_empty() && (commit.before.objects.is_empty() || !has_only_policies) {
         lines.push(format!(
             "warning: the checked paths hold no database at {name}, so the removal of one cannot be found; check the paths of your databases too"
         ));
     }
+
     lines.push(format!(
-        "compared with {name} (databases: {before} before, {after} after; objects: {})",
+        "compared with {name} (databases: {} before, {} after; objects: {})",
+        before.len(),
+        after.len(),
         commit.before.objects.len()
     ));
     lines
+}
+
+/// Returns each database of a revision, with the name of its cluster.
+fn names_of_databases(
+    commit: &Commit<'_>,
+    revision: &Revision<'_>,
+    declared: &BTreeMap<usize, Declared<'_>>,
+) -> BTreeSet<(String, String)> {
+    // The worlds of a snapshot also have databases that are not in the files.
+    let inventories: Vec<(String, &Inventory)> = if commit.has_cluster || revision.worlds.is_empty()
+    {
+        declared.iter().map(|(cluster, all)| (cluster.to_string(), all.inventory())).collect()
+    } else {
+        let deployed = revision.worlds.iter().filter(|world| !world.identity.is_manual);
+        deployed.map(|world| (world.identity.name.clone(), world.inventory)).collect()
+    };
+
+    let mut names = BTreeSet::new();
+    for (cluster, inventory) in inventories {
+        names.extend(databases(inventory).map(|group| (cluster.clone(), group.to_string())));
+    }
+    names
+}
+
+/// Names the databases that a renderer has printed without their namespace, as Helm does unless a template sets it.
+fn without_namespace(objects: &[Placed]) -> Option<String> {
+    let lacks_it = |placed: &&Placed| {
+        let object = &placed.object;
+        object.value()["metadata"]["namespace"].is_null()
+            && may_hold_data(object)
+            && declared_engine(object, None).is_some()
+    };
+    let references = objects.iter().filter(lacks_it).map(|placed| placed.object.reference());
+    let names: BTreeSet<String> =
+        references.map(|reference| format!("{} {}", reference.kind, reference.name)).collect();
+
+    names.first()?;
+    Some(format!(
+        "warning: not checked whether these move to another namespace, where they would start empty: {}; the output does not have their metadata.namespace, so set that in their templates",
+        short_list(names)
+    ))
 }

@@ -55,6 +55,8 @@ pub(crate) struct Commit<'c> {
     pub(crate) profiles: &'c [Object],
     /// Whether the worlds are of a cluster or a snapshot, and not built from the objects.
     pub(crate) has_cluster: bool,
+    /// Whether the objects are the output of another tool.
+    pub(crate) is_rendered: bool,
     /// Whether an input could not be read at all. A policy may then only seem to be gone.
     pub(crate) has_failures: bool,
     /// An input that the commit has made unreadable. Its objects are missing, but a sync that fails deletes nothing.

@@ -43,6 +43,7 @@ use crate::base::object::Object;
 use crate::base::request::{Request, User};
 use crate::base::source::SourceLocation;
 use crate::base::yaml::Positions;
+use crate::chaos;
 use crate::cli::inputs::location::InputFailure;
 use crate::cluster::k8s::review;
 use crate::gate::is_stand_in;
@@ -312,6 +313,10 @@ fn declared_world(
     profiles: &[Object],
     cluster: &Inventory,
 ) -> Option<Inventory> {
+    if inputs.manifests.iter().all(|manifest| chaos::is_tool_object(&manifest.object)) {
+        return None;
+    }
+
     let (declared, _) = split_with_profiles(&mut inputs.clone(), Origin::Manifests, profiles);
     let has_more = declared.groups().any(|(_, group)| is_ahead_of(cluster, group));
     has_more.then_some(declared)

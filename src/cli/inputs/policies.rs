@@ -178,7 +178,7 @@ impl ActivePolicies {
     /// # Errors
     /// Fails if an object of the world does not compile, listing every problem.
     pub(crate) fn choose(overrides: &PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
-        PolicySelection::of(overrides, world)?.compile()
+        PolicySelection::of(overrides, world).compile()
     }
 
     /// Compiles the BackupDefaults.

@@ -29,7 +29,7 @@ pub(crate) struct PolicySelection {
 }
 
 impl PolicySelection {
-    pub(crate) fn of(given: &PolicyOverride, world: WorldPolicies) -> anyhow::Result<Self> {
+    pub(crate) fn of(given: &PolicyOverride, world: WorldPolicies) -> Self {
         let is_unknown = world.is_unknown();
         let WorldPolicies { found, untold } = world;
         let has_own = is_unknown || found.iter().any(|object| object.is(GROUP, POLICY));
@@ -53,15 +53,15 @@ impl PolicySelection {
         let of_world =
             if given.is_own_world { PolicySource::Repository } else { PolicySource::Cluster };
         for object in found {
-            selection.add(object, of_world)?;
+            selection.add(object, of_world);
         }
         for object in &given.named {
-            selection.add(object.clone(), PolicySource::Named)?;
+            selection.add(object.clone(), PolicySource::Named);
         }
         for object in selection.unsynced(given, has_own) {
-            selection.add(object.clone(), PolicySource::Repository)?;
+            selection.add(object.clone(), PolicySource::Repository);
         }
-        Ok(selection)
+        selection
     }
 
     fn push(&mut self, object: Object, source: PolicySource, set_aside: Option<SetAside>) {
@@ -114,21 +114,21 @@ impl PolicySelection {
         unsynced
     }
 
-    fn add(&mut self, mut object: Object, source: PolicySource) -> anyhow::Result<()> {
+    fn add(&mut self, mut object: Object, source: PolicySource) {
         // A file can be both named and among the checked ones.
         if self
             .candidates
             .iter()
             .any(|other| other.source != PolicySource::BuiltIn && other.object == object)
         {
-            return Ok(());
+            return;
         }
         // An invalid object must reach the compiler, which reports it.
         if !object.is(GROUP, POLICY) || PolicySet::compile([&object]).is_err() {
             let same = self.applied().find(|other| is_same(&other.object, &object));
             let set_aside = same.map(|other| SetAside::Covered(other.source));
             self.push(object, source, set_aside);
-            return Ok(());
+            return;
         }
 
         // The built-in policies are the first candidates.
@@ -156,7 +156,6 @@ impl PolicySelection {
             Some(other) => self.push(object, source, Some(SetAside::Covered(other))),
             None => self.push_besides(object, source),
         }
-        Ok(())
     }
 
     /// Returns the objects that apply, and the real names of those that got another to compile beside their namesakes.

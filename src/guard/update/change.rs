@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request};
+use crate::chaos;
 use crate::guard::case;
 use crate::guard::deletion;
 use crate::guard::members::Departure;
@@ -41,8 +42,8 @@ impl<'a> Change<'a> {
                     || old.at(&["metadata", "annotations"]) == new.at(&["metadata", "annotations"]);
                 old.at(&["spec"]) == new.at(&["spec"]) && has_same_annotations()
             }
-            // Most requests create pods.
-            (None, Some(new)) => new.is("", "Pod"),
+            // Most requests create pods or chaos, and neither can be a database.
+            (None, Some(new)) => new.is("", "Pod") || chaos::is_tool_object(new),
             (Some(_), None) => false,
             (None, None) => true,
         };

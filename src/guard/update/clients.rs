@@ -59,7 +59,7 @@ fn collect_labels<'v>(value: &'v Value, found: &mut Vec<(&'v str, &'v Value)>) {
             }
         }
         Value::Array(items) => items.iter().for_each(|item| collect_labels(item, found)),
-        _ => {}
+        Value::Null | Value::Bool(_) | Value::Number(_) | Value::String(_) => {}
     }
 }
 

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::repository::real_tool;
-use crate::support::command::{CommandOutput, TempDir, firebreak_command};
+use crate::support::command::{CommandOutput, TempDir, binary, firebreak_command};
 use crate::support::shop::assert_output;
 
 const APPLICATION: &str = "apiVersion: argoproj.io/v1alpha1
@@ -157,4 +157,41 @@ fn argo_builds_the_kustomization_of_a_directory_that_also_has_a_chart() {
 
     dir.add("shop/kustomization.yaml", "resources: [settings.yaml]\n");
     assert_output(&gate(&dir), 1, &["Cluster shop/orders is denied"]);
+}
+
+#[test]
+#[ignore = "needs kubectl helm"]
+fn lines_that_init_prints_for_a_chart_with_dependencies_catch_a_major_upgrade() {
+    let with_postgres = |version: &str| {
+        CLUSTER.replace("instances: 3", &format!("instances: 3, imageName: 'postgresql:{version}'"))
+    };
+    let dir = committed(&[
+        (".gitignore", "charts/\nChart.lock\n"),
+        ("app.yaml", APPLICATION),
+        (
+            "shop/Chart.yaml",
+            &wrapper("1.0.0").replace("https://charts.example.com", "file://../keycloak"),
+        ),
+        ("keycloak/Chart.yaml", "apiVersion: v2\nname: keycloak\nversion: 1.0.0\n"),
+        ("keycloak/templates/db.yaml", &with_postgres("16.4")),
+    ]);
+    shell(&dir, "git branch --move --force main");
+    let printed = firebreak(&dir, &["init"]).out;
+    let lines: Vec<&str> = printed.lines().filter_map(|line| line.strip_prefix("  ")).collect();
+
+    let scratch = TempDir::with(&[]);
+    let run_pipeline = || {
+        let script = format!("firebreak() {{ \"$0\" \"$@\"; }}\n{}", lines.join("\n"));
+        let mut command = Command::new("sh");
+        command.args(["-c", &script]).arg(binary()).env("TMPDIR", scratch.path());
+        command.env("HELM_REPOSITORY_CONFIG", scratch.path().join("none.yaml"));
+        with_tools(&dir, command)
+    };
+    assert_output(&run_pipeline(), 0, &["databases: 1 before, 1 after"]);
+
+    dir.add("keycloak/templates/db.yaml", &with_postgres("17.0"));
+    assert_output(&run_pipeline(), 1, &["MajorVersionChanged"]);
+
+    // The archive is of the change, so it must not serve the base.
+    assert_output(&gate(&dir), 1, &["MajorVersionChanged"]);
 }

@@ -233,7 +233,7 @@ fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String
     let live = words
         .iter()
         .any(|word| ["--ui", "--context", "--volumes", "origin/main"].contains(&word.as_str()))
-        || ["init", "risks"].contains(&arguments)
+        || ["init", "risks", "risks ."].contains(&arguments)
         || arguments.starts_with("risks . ")
         || words.first().is_some_and(|it| CLUSTER_COMMANDS.contains(&it.as_str()));
     let shown = shown.filter(|_| !live);

@@ -237,7 +237,10 @@ impl<'g> Gate<'g> {
 
         let mut unread: Vec<String> =
             objects.unrendered.iter().map(|input| input.file.clone()).collect();
-        unread.iter_mut().for_each(|file| self.base.checkout.rename(file));
+        for file in &mut unread {
+            self.base.checkout.rename(file);
+        }
+
         let after = Revision {
             name: "the change",
             objects: &objects.placed,
@@ -253,6 +256,7 @@ impl<'g> Gate<'g> {
             added_elsewhere: &self.added_elsewhere(&objects.placed)?,
             profiles: overrides.profiles(),
             has_cluster: !cluster.is_absent()?,
+            is_rendered: self.base.checkout.is_rendered(),
             has_failures: !failures.is_empty(),
             broken,
             project_file: self.project_location(),

@@ -45,7 +45,7 @@ impl VerdictArgs {
         let mut all_files = written.clone();
         all_files.merge(policy_files);
         let given = overrides.with_repository(own_policies, !no_cluster);
-        let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted))?;
+        let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted));
         let mut rules = selection.compile()?;
         let (checks, diagnostics) =
             own_kinds::lint_all(&all_files, &selection, &rules.set, &loaded.inventory);

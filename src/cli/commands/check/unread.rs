@@ -1,7 +1,5 @@
 //! Says which inputs a comparison could not read, and fails if the change touches one that may hold a database.
 
-use std::path::Path;
-
 use super::gate::Gate;
 use super::verdicts::CheckOutput;
 use crate::base::object::short_list;
@@ -42,7 +40,10 @@ impl Gate<'_> {
         for input in &output.unrendered {
             let place = checkout.place_of(&input.file);
             let mut versions = at_base.iter().filter(|old| checkout.place_of(&old.file) == place);
-            if !input.may_hold_database() && !versions.any(|old| old.may_hold_database()) {
+            if !input.may_hold_database()
+                && !versions
+                    .any(crate::cli::inputs::repository::unrendered::Unrendered::may_hold_database)
+            {
                 without_database.push(input.file.as_str());
             } else if checkout.touches(input, at_base)? {
                 let problem = &input.problem;
@@ -57,10 +58,10 @@ impl Gate<'_> {
 
         // Nothing else would show that these are gone, because none of their objects was read.
         for old in at_base {
-            if !Path::new(&old.file).exists() && checkout.hides_database(old) {
+            if let Some(removed) = checkout.removed_unseen(old) {
                 let problem = &old.problem;
                 fail(
-                    &old.file,
+                    &removed,
                     format!(
                         "the change removes this, which may hold a database and was not judged: {problem}"
                     ),

@@ -162,7 +162,7 @@ impl ExemptArgs {
         for cluster in &mut clusters {
             let given = overrides.with_repository(cluster.own_policies.clone(), has_cluster);
             let loaded = &mut cluster.loaded;
-            let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted))?;
+            let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted));
             for remark in selection.remarks() {
                 print_diagnostic(&remark);
             }

@@ -11,11 +11,13 @@ use crate::cli::inputs::repository::git;
 use crate::cli::inputs::repository::other_tools::Tool;
 use crate::cli::inputs::repository::walk::PathFilter;
 
+const RENDER_WITH_ARGO: &str = r#"argocd app manifests NAME --revision "$(git rev-parse HEAD)""#;
+
 /// What keeps firebreak from seeing all of a repository by itself.
 #[derive(Default)]
 struct Needs {
     /// The tools that it does not imitate, each with a command that prints manifests.
-    renderers: BTreeSet<(Tool, String)>,
+    renderers: BTreeSet<(&'static str, String)>,
     /// The directories of the charts that have dependencies.
     wrapper_charts: BTreeSet<String>,
     has_flux_charts: bool,
@@ -24,7 +26,7 @@ struct Needs {
 
 fn quoted(path: &Path) -> String {
     let path = normalize(path).display().to_string();
-    shell_quote(if path.is_empty() { "." } else { &path }).to_string()
+    shell_quote(if path.is_empty() { "." } else { &path }).clone()
 }
 
 fn render_command(tool: Tool, file: &Path) -> Option<String> {
@@ -51,9 +53,16 @@ impl Needs {
             let has_line = |wanted: &str| text.lines().any(|line| line.trim_end() == wanted);
 
             if let Some(tool) = Tool::of_file(&file, &text) {
-                needs.renderers.extend(render_command(tool, &file).map(|command| (tool, command)));
+                needs
+                    .renderers
+                    .extend(render_command(tool, &file).map(|command| (tool.name(), command)));
             } else if file.ends_with("Chart.yaml") && has_line("dependencies:") {
                 needs.wrapper_charts.extend(file.parent().map(quoted));
+            }
+
+            let is_of_argo = has_line("kind: Application") || has_line("kind: ApplicationSet");
+            if is_of_argo && text.lines().any(|line| line.trim() == "plugin:") {
+                needs.renderers.insert(("the plugins of Argo CD", RENDER_WITH_ARGO.to_owned()));
             }
             needs.has_flux_charts |= has_line("kind: HelmRelease");
             needs.has_argo_charts |= has_line("kind: ApplicationSet")
@@ -68,71 +77,84 @@ pub(super) fn write(dir: &Path, policies: &Path, out: &mut dyn Write) -> io::Res
     let needs = Needs::of(dir);
     let branch = main_branch();
     let branch = shell_quote(&branch);
-    let check_out =
-        format!("git worktree add --detach ../base \"$(git merge-base {branch} HEAD)\"");
     writeln!(
         out,
         "\nCommit that, and run this in CI for each pull request. It fails only on what the change makes worse:\n"
     )?;
 
     if !needs.renderers.is_empty() {
-        writeln!(out, "  set -e\n  render() {{")?;
-        for (_, command) in &needs.renderers {
-            writeln!(out, "    echo ---; {command}")?;
-        }
-        writeln!(out, "  }}\n  {check_out}")?;
-        writeln!(out, "  (cd ../base; render) > ../before.yaml\n  render > ../after.yaml")?;
-        writeln!(out, "  firebreak check ../after.yaml --base ../before.yaml")?;
+        let commands: Vec<&str> =
+            needs.renderers.iter().map(|(_, command)| command.as_str()).collect();
+        write_rendering(&commands, &branch, out)?;
         writeln!(out, "  firebreak check {} --base {branch}", quoted(policies))?;
 
-        let tools: BTreeSet<&str> = needs.renderers.iter().map(|(tool, _)| tool.name()).collect();
-        writeln!(
+        let tools: BTreeSet<&str> = needs.renderers.iter().map(|(tool, _)| *tool).collect();
+        return writeln!(
             out,
             "\nfirebreak does not render {}, so it compares the output. Make `render` print all that one cluster gets, with the options \
              that you deploy with, and repeat the comparison for each cluster. The last line gates the policies.\n\n\
-             To see what is wrong today, run `firebreak risks ../after.yaml`.",
+             To see what is wrong today, give that output to `firebreak risks`.",
             Vec::from_iter(tools).join(" or ")
-        )?;
-        return Ok(());
+        );
     }
 
     if needs.wrapper_charts.is_empty() {
         writeln!(out, "  firebreak check --base {branch}")?;
     } else {
-        let charts = Vec::from_iter(needs.wrapper_charts).join(" ");
-        writeln!(out, "  set -e\n  {check_out}\n  for chart in {charts}; do")?;
-        writeln!(out, "    for side in . ../base; do")?;
-        writeln!(
-            out,
-            "      if [ -d \"$side/$chart\" ]; then helm dependency update \"$side/$chart\"; fi"
-        )?;
-        writeln!(out, "    done\n  done\n  firebreak check --base ../base")?;
-        writeln!(
-            out,
-            "\nfirebreak downloads nothing, so Helm fetches the dependencies of both sides."
-        )?;
+        write_dependencies(&needs.wrapper_charts, &branch, out)?;
     }
 
     let remote = [
         (needs.has_flux_charts, "HelmReleases", "flux-local build all --enable-helm ."),
-        (
-            needs.has_argo_charts,
-            "Applications and ApplicationSets",
-            "argocd app manifests NAME --revision \"$(git rev-parse HEAD)\"",
-        ),
+        (needs.has_argo_charts, "Applications and ApplicationSets", RENDER_WITH_ARGO),
     ];
     for (_, kinds, command) in remote.iter().filter(|(is_used, ..)| *is_used) {
         writeln!(
             out,
-            "\nOf the remote charts of {kinds}, that sees only the values. To compare their templates too, add:\n\n  \
-             [ -d ../base ] || {check_out}\n  (cd ../base && {command}) > ../before.yaml\n  {command} > ../after.yaml\n  \
-             firebreak check ../after.yaml --base ../before.yaml"
+            "\nOf the remote charts of {kinds}, that sees only the values. To compare their templates too, add:\n"
         )?;
+        write_rendering(&[command], &branch, out)?;
     }
     writeln!(
         out,
         "\nTo see what is wrong today, run `firebreak check` and `firebreak risks {}`.",
         quoted(dir)
+    )
+}
+
+fn write_checkout(branch: &str, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "  set -e\n  out=$(mktemp -d)")?;
+    writeln!(out, r#"  git worktree add --detach "$out/base" "$(git merge-base {branch} HEAD)""#)
+}
+
+fn write_rendering(commands: &[&str], branch: &str, out: &mut dyn Write) -> io::Result<()> {
+    write_checkout(branch, out)?;
+    writeln!(out, "  render() {{")?;
+    for command in commands {
+        writeln!(out, "    echo ---; {command}")?;
+    }
+    writeln!(out, "  }}")?;
+    writeln!(out, r#"  (cd "$out/base"; render) > "$out/before.yaml""#)?;
+    writeln!(out, r#"  render > "$out/after.yaml""#)?;
+    writeln!(out, r#"  firebreak check "$out/after.yaml" --base "$out/before.yaml""#)
+}
+
+fn write_dependencies(
+    charts: &BTreeSet<String>,
+    branch: &str,
+    out: &mut dyn Write,
+) -> io::Result<()> {
+    let charts: Vec<&str> = charts.iter().map(String::as_str).collect();
+
+    write_checkout(branch, out)?;
+    writeln!(out, "  for chart in {}; do", charts.join(" "))?;
+    writeln!(out, r#"    for side in . "$out/base"; do"#)?;
+    writeln!(out, r#"      helm dependency update "$side/$chart" || echo "skipped $side/$chart""#)?;
+    writeln!(out, "    done\n  done")?;
+    writeln!(out, r#"  firebreak check --base "$out/base""#)?;
+    writeln!(
+        out,
+        "\nfirebreak downloads nothing, so Helm fetches the dependencies of both sides. The gate reports a chart for which that fails."
     )
 }
 

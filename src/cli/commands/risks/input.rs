@@ -89,7 +89,7 @@ impl RisksArgs {
     fn drain_policies(given: &PolicyOverride, input: &RiskInput) -> anyhow::Result<PolicySet> {
         let world =
             WorldPolicies { found: input.found_policies.clone(), ..WorldPolicies::default() };
-        PolicySelection::of(given, world)?.in_force()
+        PolicySelection::of(given, world).in_force()
     }
 
     /// Adds the cluster's policies. `--drain-order` has never needed the permission to list them, and

@@ -211,7 +211,7 @@ impl Source {
         given: &PolicyOverride,
     ) -> anyhow::Result<Self> {
         let (inventory, policies) = split_policies(&mut world, Origin::Recorded);
-        let selection = PolicySelection::of(given, policies)?;
+        let selection = PolicySelection::of(given, policies);
         let active = selection.compile()?;
         let applied = selection.applied().map(|candidate| candidate.object.clone());
         let mut objects: Vec<_> = applied.chain(active.defaults).collect();

@@ -3,10 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use anyhow::bail;
+use anyhow::{bail, ensure};
 
 use super::deployed::remove_repeated;
-use super::environments::{self, is_exclusive};
+use super::environments::{self, Environment, is_exclusive};
 use super::parts::{Kind, Part, Parts, Use};
 use super::recognize::is_chaos_or_policy;
 use crate::base::object::{ObjectRef, short_list};
@@ -22,6 +22,9 @@ pub(crate) struct Cluster {
 
 /// Maximum number of differing definitions of one object in one cluster. Each needs a copy of the whole cluster.
 const MAX_VARIANTS: usize = 32;
+
+/// Maximum number of objects that clusters get as copies of what they share. Each is judged again.
+const MAX_COPIES: usize = 200_000;
 
 /// Which objects a cluster has.
 #[derive(Default)]
@@ -65,7 +68,11 @@ impl Parts {
     /// Returns the clusters that the unclaimed objects would form, if any chaos may be aimed at them. They get the policies
     /// among the `deployed` objects.
     fn manual_layouts(&self, deployed: &[usize], roots: &[PathBuf]) -> anyhow::Result<Vec<Layout>> {
-        if !self.all.iter().flat_map(|part| &part.objects).any(|(_, own)| *own == Use::Unclaimed) {
+        let objects = || self.all.iter().flat_map(|part| &part.objects);
+        let is_chaos = |object| is_chaos_or_policy(object) && !is_policy_kind(object);
+        if !objects().any(|(_, usage)| *usage == Use::Unclaimed)
+            || !objects().any(|(position, _)| is_chaos(&self.manifests[*position].object))
+        {
             return Ok(Vec::new());
         }
         let is_policy = |position: &usize| is_policy_kind(&self.manifests[*position].object);
@@ -109,14 +116,19 @@ impl Parts {
             (0..chosen.len()).filter(|part| !chosen[*part].objects.is_empty()).collect();
         chosen.retain(|part| !part.objects.is_empty());
 
+        let environments = environments::group(&chosen, self, roots);
+        let parts = environments.iter().flat_map(|environment| &environment.parts);
+        let mut total: usize = parts.map(|(part, _)| chosen[*part].objects.len()).sum();
+        self.require_few_copies(total, &environments)?;
+
         let mut layouts = Vec::new();
-        for environment in environments::group(&chosen, self, roots) {
+        for environment in &environments {
             let mut identity =
-                ClusterIdentity { name: environment.name, ..ClusterIdentity::default() };
+                ClusterIdentity { name: environment.name.clone(), ..ClusterIdentity::default() };
             let mut positions = Vec::new();
             let parts: Vec<usize> =
                 environment.parts.iter().map(|(part, _)| indices[*part]).collect();
-            for (part, is_specific) in environment.parts {
+            for &(part, is_specific) in &environment.parts {
                 let own = chosen[part].objects.iter().map(|(position, _)| *position);
                 let specific = own
                     .clone()
@@ -129,7 +141,11 @@ impl Parts {
             }
             positions.sort_unstable();
             positions.dedup();
-            for positions in self.variants(&positions)? {
+
+            let variants = self.variants(&positions)?;
+            total += positions.len() * (variants.len() - 1);
+            self.require_few_copies(total, &environments)?;
+            for positions in variants {
                 layouts.push(Layout {
                     identity: identity.clone(),
                     positions,
@@ -138,6 +154,23 @@ impl Parts {
             }
         }
         Ok(layouts)
+    }
+
+    /// `total` is the number of objects in all clusters together.
+    fn require_few_copies(&self, total: usize, clusters: &[Environment]) -> anyhow::Result<()> {
+        let copies = total.saturating_sub(self.manifests.len());
+        ensure!(
+            copies <= MAX_COPIES,
+            "these directories look like {} clusters: {}; they would need {copies} copies of the objects that they share, and the limit is {MAX_COPIES}; check one cluster at a time, or leave out what is not deployed with --exclude",
+            clusters.len(),
+            short_list(
+                clusters
+                    .iter()
+                    .map(|cluster| cluster.name.as_str())
+                    .filter(|name| !name.is_empty())
+            )
+        );
+        Ok(())
     }
 
     /// Splits a cluster that still has several definitions of an object. The first variant has the first of each, the

@@ -22,7 +22,7 @@ use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::manifest::Manifest;
 
 pub(super) const ARGO: &str = "argoproj.io";
-pub(super) const RENDER_IT: &str = "pipe what the controller would apply, and your databases, to `firebreak check -`, and leave these files out with --exclude";
+pub(super) const RENDER_IT: &str = "render what the controller would apply before and after the change, and compare that with `firebreak check AFTER --base BEFORE`";
 
 /// Annotation that firebreak gives to a deployer or setting in which it could not expand a variable.
 pub(super) const UNKNOWN_VARIABLE: &str = "firebreak.dev/unknown-variable";

@@ -62,7 +62,7 @@ impl Scan<'_> {
                     "only its chart can render the values of {}",
                     release.object.reference()
                 );
-                let fix = "pipe the output of `helm template` to `firebreak check -`, and exclude this file";
+                let fix = "render both sides with `helm template`, and compare them with `firebreak check AFTER --base BEFORE`";
                 let mut inputs = Inputs::of([release.file.clone().into()]);
                 // A patch in another file can change the values.
                 inputs.settings.insert(release.object.value()["spec"].to_string());

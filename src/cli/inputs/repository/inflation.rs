@@ -10,7 +10,7 @@ use super::kustomization::Kustomization;
 use super::unrendered::Problem;
 use crate::base::advice::shell_quote;
 
-const RENDER_IT: &str = "render it with --enable-helm, and pipe the output to `firebreak check -`";
+const RENDER_IT: &str = "render both sides with --enable-helm, and compare them with `firebreak check AFTER --base BEFORE`";
 
 /// One entry of `helmCharts`.
 #[derive(Debug)]

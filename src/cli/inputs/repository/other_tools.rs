@@ -13,7 +13,7 @@ use crate::model::inventory::mentions_database;
 /// The extensions of the files from which such a tool may take values or templates.
 const INPUT_EXTENSIONS: &[&str] = &["gotmpl", "json", "jsonnet", "libsonnet", "tpl", "yaml", "yml"];
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy)]
 pub(crate) enum Tool {
     Helmfile,
     Fleet,
@@ -58,7 +58,7 @@ fn is_plain_manifest(text: &str) -> bool {
 }
 
 /// Returns the files that a tool may read. Which of those it does read, only the tool knows.
-fn inputs_of(file: &Path) -> Inputs {
+fn inputs_of(tool: Tool, file: &Path) -> Inputs {
     let dir = directory(file);
     let dir = if dir.ends_with("helmfile.d") { directory(dir) } else { dir };
 
@@ -70,8 +70,12 @@ fn inputs_of(file: &Path) -> Inputs {
             continue;
         }
         let Ok(text) = read_file(path) else { continue };
-        if !is_plain_manifest(&text) {
+        let is_plain = is_plain_manifest(&text);
+        // Fleet also decides where the plain manifests of its directory go.
+        if !is_plain || matches!(tool, Tool::Fleet) {
             may_hold_database = may_hold_database || mentions_database(&text);
+        }
+        if !is_plain {
             paths.push(entry.into_path());
         }
     }
@@ -88,6 +92,6 @@ impl Scan<'_> {
             format!("firebreak does not render {}", tool.name()),
             "give it the rendered output, with the lines that `firebreak init` prints",
         );
-        self.not_rendered(file, problem, false, inputs_of(file));
+        self.not_rendered(file, problem, false, inputs_of(tool, file));
     }
 }

@@ -87,7 +87,7 @@ impl Checkout {
         matches!(self.kind, Kind::Commit { .. })
     }
 
-    fn is_rendered(&self) -> bool {
+    pub(crate) fn is_rendered(&self) -> bool {
         matches!(self.kind, Kind::Rendered)
     }
 
@@ -149,20 +149,27 @@ impl Checkout {
             || input.inputs.include_any(self.changed()?, &self.working_dir))
     }
 
-    /// Whether an input of the base may have a database of which no object was read.
-    pub(crate) fn hides_database(&self, input: &Unrendered) -> bool {
+    /// Returns what the change removes of an input of the base, if that may have a database of which no object was read.
+    pub(crate) fn removed_unseen(&self, input: &Unrendered) -> Option<String> {
         if input.is_of_other_tool() {
-            return input.may_hold_database();
+            let is_removed = input.may_hold_database() && !Path::new(&input.file).exists();
+            return is_removed.then(|| input.file.clone());
         }
-        let Some(chart) = self.place_of(&input.file).filter(|file| file.ends_with("Chart.yaml"))
-        else {
-            return false;
-        };
 
-        // The dependencies that Chart.yaml names are judged as releases.
-        let templates = find_by_extension(&chart.with_file_name("templates"), MANIFEST_EXTENSIONS);
-        let mut files = templates.files.into_iter();
-        files.any(|file| read_file(&file).is_ok_and(|text| mentions_database(&text)))
+        // The input may be a deployer, with a chart among its paths.
+        for dir in input.inputs.paths.iter().filter(|dir| dir.join("Chart.yaml").is_file()) {
+            let mut chart = dir.join("Chart.yaml").display().to_string();
+            self.rename(&mut chart);
+            if Path::new(&chart).exists() {
+                continue;
+            }
+
+            let mut files = find_by_extension(dir, MANIFEST_EXTENSIONS).files.into_iter();
+            if files.any(|file| read_file(&file).is_ok_and(|text| mentions_database(&text))) {
+                return Some(chart);
+            }
+        }
+        None
     }
 
     /// Returns the files that were added, edited or removed since the commit.

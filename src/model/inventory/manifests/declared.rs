@@ -275,7 +275,8 @@ fn is_tool(name: &str) -> bool {
     name.split(['-', '_']).any(|word| is_listed("tools", word))
 }
 
-/// Returns the engine that the kind of an unknown operator's resource names, as `Kafka` or `RedisCluster` do.
+/// Returns the engine that the kind of an unknown operator's resource names, as `Kafka` or `RedisCluster` do. That of a mere
+/// `Cluster` starts its API group.
 fn engine_of_kind(object: &Object) -> Option<&'static str> {
     let reference = object.reference();
     let kind = reference.kind.to_lowercase();
@@ -284,7 +285,14 @@ fn engine_of_kind(object: &Object) -> Option<&'static str> {
     let is_candidate = reference.group.contains('.')
         && DatabaseOperator::of(&reference.group).is_none()
         && !is_cloud_service;
-    by_name(kind.strip_suffix("cluster").unwrap_or(&kind)).filter(|_| is_candidate)
+    if !is_candidate {
+        return None;
+    }
+
+    match kind.strip_suffix("cluster").unwrap_or(&kind) {
+        "" => by_name(reference.group.split('.').next()?),
+        name => by_name(name),
+    }
 }
 
 /// Returns the name of a store that firebreak knows nothing else about.

@@ -6,6 +6,7 @@ use super::{DATABASE_FILE, Repository, assert_lacks, assert_output, assert_passe
 use super::{flux, gate, in_shop, repository};
 use crate::support::command::TempDir;
 use crate::support::objects::{list_of, merged};
+use crate::support::source::source;
 
 const HELMFILE: &str =
     "releases:\n  - {name: orders, chart: bitnami/postgresql, version: 15.5.38}\n";
@@ -129,15 +130,18 @@ fn lines_that_init_prints_for_helmfile_catch_the_removal_of_a_release() {
     let printed = repository.0.run(&["init"]).out;
     repository.commit();
 
-    // The lines write beside the working tree, and this stand-in for helmfile prints a file of the revision.
-    let lines: Vec<&str> = printed.lines().filter(|line| line.starts_with("  ")).collect();
+    let lines: Vec<&str> = printed.lines().filter_map(|line| line.strip_prefix("  ")).collect();
+    let in_guide = lines.join("\n").replace(" main", " origin/main");
+    assert!(source("docs/guides/ci.md").text.contains(&in_guide), "{in_guide}");
+
+    // This stand-in for helmfile prints a file of the revision.
     let script = format!(
         "git clone --quiet \"$1\" work && cd work && eval \"$3\"\nhelmfile() {{ cat rendered.txt; }}\nprogram=$2\nfirebreak() {{ \"$program\" \"$@\"; }}\n{}",
         lines.join("\n")
     );
     let run_pipeline = |edit: &str| {
         let mut shell = outer.command("sh");
-        shell.args(["-c", &format!("rm -rf work base\n{script}"), "sh"]);
+        shell.args(["-c", &format!("export TMPDIR=$PWD; rm -rf work\n{script}"), "sh"]);
         shell.arg(repository.0.path()).arg(crate::support::command::binary()).arg(edit);
         shell.output().unwrap().into()
     };
@@ -207,4 +211,93 @@ fn conflicting_fixtures_beyond_the_limit_are_refused_by_name() {
 
     dir.add("tests/all.yaml", &list_of(&definitions[1..]).to_string());
     assert_output(&dir.run(&["check", "."]), 0, &[]);
+}
+
+#[test]
+fn clusters_that_share_too_much_are_refused_by_name() {
+    let shared: Vec<Value> = (0..2_100)
+        .map(|number| in_shop("v1", "ConfigMap", &format!("c{number}"), &json!({})))
+        .collect();
+    let dir = TempDir::with(&[("shared.yaml", &list_of(&shared).to_string())]);
+    for number in 0..100 {
+        dir.add(&format!("site-{number}/db.yaml"), &database("orders").to_string());
+    }
+
+    assert_output(&dir.run(&["check", "."]), 2, &["100 clusters: site-0", "the limit is 200000"]);
+}
+
+#[test]
+fn init_prints_a_renderer_for_each_tool_that_it_finds() {
+    let with_plugin = "kind: Application\nspec:\n  source:\n    plugin:\n      name: sops\n";
+    for (file, text, command) in [
+        ("db/fleet.yaml", "helm: {chart: postgresql}\n", "fleet test db"),
+        ("main.jsonnet", "[]\n", "jsonnet --yaml-stream --jpath vendor main.jsonnet"),
+        ("release.yaml", "kind: HelmRelease\n", "flux-local build all"),
+        ("set.yaml", "kind: ApplicationSet\n", "argocd app manifests"),
+        ("app.yaml", with_plugin, "does not render the plugins of Argo CD"),
+    ] {
+        let printed = TempDir::with(&[(file, text)]).run(&["init"]);
+        assert_output(&printed, 0, &[command, r#"--base "$out/before.yaml""#]);
+    }
+}
+
+#[test]
+fn cluster_of_an_unknown_operator_is_a_database_if_its_group_names_an_engine() {
+    let cluster = in_shop(
+        "postgresql.k8s.enterprisedb.io/v1",
+        "Cluster",
+        "orders",
+        &json!({"spec": {"instances": 3}}),
+    );
+    assert_output(
+        &upgrade(&[cluster, database("sales")], &[database("sales")]),
+        1,
+        &["it holds a postgresql database"],
+    );
+
+    let of_machines = in_shop("cluster.x-k8s.io/v1beta1", "Cluster", "edge", &json!({"spec": {}}));
+    assert_passes(&upgrade(&[of_machines, database("sales")], &[database("sales")]));
+}
+
+#[test]
+fn workload_of_a_retired_api_is_named_as_not_compared() {
+    let retired = [in_shop("extensions/v1beta1", "Deployment", "mysql", &json!({"spec": {}}))];
+    assert_output(&upgrade(&retired, &retired), 0, &["not compared", "Deployment shop/mysql"]);
+}
+
+#[test]
+fn settings_of_a_fleet_bundle_bear_on_its_plain_manifests() {
+    let repository = Repository::with(&[]);
+    repository.0.add("photos/fleet.yaml", "defaultNamespace: photos\n");
+    repository.0.add(
+        "photos/db.yaml",
+        "apiVersion: postgresql.cnpg.io/v1\nkind: Cluster\nmetadata: {name: db}\n",
+    );
+    repository.commit();
+
+    repository.0.add("photos/fleet.yaml", "defaultNamespace: other\n");
+    assert_output(&repository.check(&[]), 2, &["the change touches this"]);
+}
+
+#[test]
+fn rendered_database_without_a_namespace_gets_a_warning() {
+    let compare = |object: Value| {
+        let dir = TempDir::with(&[("before.yaml", &object.to_string())]);
+        dir.run_with_stdin(&["check", "-", "--base=before.yaml"], &object.to_string())
+    };
+
+    assert_lacks(&compare(database("orders")), "another namespace");
+    let bare = merged(database("orders"), &json!({"metadata": {"namespace": null}}));
+    assert_output(
+        &compare(bare),
+        0,
+        &["another namespace, where they would start empty: Cluster orders"],
+    );
+}
+
+#[test]
+fn database_that_leaves_the_files_is_named_although_its_deployer_keeps_it() {
+    let repository = Repository::deployed_by(&flux("apps", &json!({"prune": false})));
+    let removal = repository.remove(DATABASE_FILE).check(&[]);
+    assert_output(&removal, 0, &["no longer in the files: Cluster shop/orders"]);
 }
