@@ -66,10 +66,11 @@ impl Comparison<'_> {
         }
 
         // The values of a release can be in other objects of its cluster.
-        let around = self.before.filter(|_| is_release(old)).map(|before| before.inventory);
-        let engine = around
-            .and_then(|inventory| declared_engine(old, Some(inventory)))
-            .or_else(|| declared_engine(old, None))?;
+        let in_cluster = match self.before {
+            Some(before) if is_release(old) => declared_engine(old, Some(before.inventory)),
+            Some(_) | None => None,
+        };
+        let engine = in_cluster.or_else(|| declared_engine(old, None))?;
 
         let waits_for_prune = removal.pruning == Pruning::Manual && !is_release(old);
         let violation = Violation {
@@ -107,10 +108,13 @@ impl Comparison<'_> {
 
     /// Judges the removal of a release whose chart is not in the repository.
     fn uninstallation(&self, old: &Placed, release: &Deployer, removal: &Removal) -> Vec<Verdict> {
-        let chart = release.remote_chart().filter(|_| removal.pruning != Pruning::Never);
-        let Some((chart, values)) = chart else {
+        if removal.pruning == Pruning::Never {
+            return Vec::new();
+        }
+        let Some((chart, values)) = release.remote_chart() else {
             return Vec::new();
         };
+
         let suspicion = |remedy: &str| {
             let engine = chart_engine(chart, values)
                 .filter(|_| release.pruning(&old.object, None) != Pruning::Never);
@@ -214,9 +218,9 @@ pub(super) fn find_replaceable(
             continue;
         }
 
-        let inventory = match commit.world_after(cluster).filter(|_| commit.has_cluster) {
-            Some(world) => world.inventory,
-            None => declared.inventory(),
+        let inventory = match commit.world_after(cluster) {
+            Some(world) if commit.has_cluster => world.inventory,
+            Some(_) | None => declared.inventory(),
         };
         judgement.findings.extend(replacement(new, inventory));
     }
@@ -253,9 +257,11 @@ pub(super) fn find_lost_secrets(
     changes: &[(&Placed, Change<'_>)],
     judgement: &mut Judgement,
 ) {
-    let Some(world) = commit.world_after(cluster).filter(|_| commit.broken.is_none()) else {
+    // The Secret may be in the input that can no longer be read.
+    if commit.broken.is_some() {
         return;
-    };
+    }
+    let Some(world) = commit.world_after(cluster) else { return };
 
     let mut seen = BTreeSet::new();
     for (old, change) in changes {

@@ -66,7 +66,10 @@ impl Comparison<'_> {
             return Some(update::declared_harms((&old, &before), (&new, &after)));
         }
 
-        let before = self.before.filter(|_| !self.commit.has_cluster)?;
+        if self.commit.has_cluster {
+            return None;
+        }
+        let before = self.before?;
         let after = self.after.inventory;
         if !after.has_release(new.reference()) {
             return Some(Vec::new());

@@ -44,7 +44,7 @@ pub(super) fn locked(dir: &Path) -> Vec<Value> {
             .starts_with(|first: char| first.is_ascii_digit())
             && !text(dependency, "version").contains(['x', '*', ' ']);
         let entry = items(&lock["dependencies"]).find(|entry| entry["name"] == dependency["name"]);
-        if let Some(entry) = entry.filter(|_| !is_exact) {
+        if !is_exact && let Some(entry) = entry {
             dependency["version"] = entry["version"].clone();
         }
     }

@@ -23,7 +23,8 @@ pub(crate) enum Tool {
 impl Tool {
     /// Returns the tool that starts from a file with this text. A manifest may well be called `fleet.yaml`.
     pub(crate) fn of_file(file: &Path, text: &str) -> Option<Self> {
-        Self::of_name(file).filter(|_| !text.lines().any(|line| line.starts_with("kind:")))
+        let tool = Self::of_name(file)?;
+        if has_kind(text) { None } else { Some(tool) }
     }
 
     pub(super) fn of_name(file: &Path) -> Option<Self> {
@@ -54,7 +55,11 @@ impl Tool {
 
 /// Whether a file has objects that need no tool. Those are judged themselves.
 fn is_plain_manifest(text: &str) -> bool {
-    text.lines().any(|line| line.starts_with("kind:")) && !text.contains("{{")
+    has_kind(text) && !text.contains("{{")
+}
+
+fn has_kind(text: &str) -> bool {
+    text.lines().any(|line| line.starts_with("kind:"))
 }
 
 /// Returns the files that a tool may read. Which of those it does read, only the tool knows.
