@@ -8,6 +8,7 @@ use crate::base::changes::{self, ChangedField};
 use crate::base::object::{Object, short_list};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::model::inventory::is_about_backups;
+use crate::operators::BackupTool;
 
 /// A field of backup settings whose name, or that of its section, contains one of these says how much is kept.
 const RETENTION_WORDS: [&str; 5] = ["keep", "recoverywindow", "retain", "retention", "ttl"];
@@ -15,7 +16,10 @@ const RETENTION_WORDS: [&str; 5] = ["keep", "recoverywindow", "retain", "retenti
 /// Returns a finding if the new version of an object keeps fewer backups, or keeps them for less time.
 pub(super) fn shortened(old: &Object, (new, source): &Located<'_>) -> Option<Finding> {
     let reference = new.reference();
-    let is_of_backups = is_about_backups(&reference.kind) || is_about_backups(&reference.group);
+    let is_of_backups = is_about_backups(&reference.kind)
+        || BackupTool::all()
+            .flat_map(|tool| tool.kinds)
+            .any(|kind| kind.row.kind.group() == reference.group);
 
     let mut changed = changes::of_spec(old.value(), new.value());
     changed.retain(|field| is_retention(field, is_of_backups) && is_less(field.new, field.old));

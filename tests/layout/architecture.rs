@@ -113,7 +113,6 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/recover/tables/toc.rs",
             "src/cli/commands/restore/tables.rs",
             "src/cli/commands/undelete/tests.rs",
-            "src/cli/inputs/repository/sketch.rs",
             "src/cluster/k8s/",
             "src/cluster/telemetry/",
             "src/base/advice/tests.rs",

@@ -65,8 +65,9 @@ pub(crate) use database::{Family, Image, SafeUpgrades, Version, parse_major_mino
 pub(crate) use database::{FamilyKind, ROLE_LABEL, engines};
 pub(crate) use group::names_kind;
 pub use group::{Database, Group, Quorum, Writer};
-pub(crate) use manifests::declared::{Declared, mentions_database};
+pub(crate) use manifests::declared::Declared;
 pub(crate) use manifests::definition::{ACCEPT_RISK, Definition};
+pub(crate) use manifests::engine_names::mentions_database;
 pub(crate) use manifests::expand::MAX_EXPANDED_PODS;
 pub(crate) use manifests::helm::{RELEASE_CONTENTS, RELEASE_KINDS, flux_release_name, is_rendered};
 pub(crate) use manifests::helm_values::{HelmValues, ValuesLayer};

@@ -1,4 +1,4 @@
-"""Measures the CPU time of `check`: one file among 10,000, ten times the overlays, and a gate on ten times the applications."""
+"""Measures the CPU time of `check`: one file among 10,000, ten times the overlays, and ten times the applications."""
 
 import json
 import subprocess
@@ -96,6 +96,9 @@ if __name__ == "__main__":
         for label, (few, many) in {
             "one file, alone and among 10,000": one_file(Path(scratch, "files")),
             "10 and 100 overlays": (overlays(Path(scratch, "few"), 10), overlays(Path(scratch, "many"), 100)),
-            "a gate on 300 and 3,000 applications": (gate(Path(scratch, "small"), 300), gate(Path(scratch, "large"), 3000)),
+            "a gate on 300 and 3,000 applications": (
+                gate(Path(scratch, "small"), 300),
+                gate(Path(scratch, "large"), 3000),
+            ),
         }.items():
             print(f"{label}: {few:.3f} s and {many:.3f} s, {many / few:.2f}x")

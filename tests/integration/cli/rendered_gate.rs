@@ -104,7 +104,7 @@ fn upgrade_of_a_dependency_is_no_removal_and_fails_once_both_sides_are_rendered(
     );
     assert!(!one_side.contains("DatabaseRemoved"), "{one_side}");
 
-    let both = firebreak(&dir, &["check", "--base", base.path().to_str().unwrap()]);
+    let both = firebreak(&dir, &["check", ".", "--base", base.path().to_str().unwrap()]);
     assert_output(&both, 1, &["MajorVersionChanged"]);
 }
 

@@ -279,7 +279,7 @@ fn helm(
     require_independence(&chart, &templates)?;
     let built = read_output(&output, reader)?.map(|(object, line)| {
         let template = templates.iter().rev().find(|(start, _)| *start <= line);
-        Built { object, origin: template.map(|(_, file)| file.clone()) }
+        Built { object, origin: template.map(|(_, file)| identity(file)) }
     });
     Ok(built.collect())
 }

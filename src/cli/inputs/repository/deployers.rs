@@ -200,7 +200,9 @@ impl Deployment {
         let mut entries = Vec::new();
         let mut included = BTreeSet::new();
         if is_chart_build(&source, &build) {
-            included.extend(chart::Chart { file: &chart_file }.templates());
+            // A subchart may be behind a symbolic link.
+            let templates = chart::Chart { file: &chart_file }.templates();
+            included.extend(templates.iter().map(|file| identity(file)));
             included.insert(chart_file);
         } else if let Some(own) = kustomization::find_in(&source.dir) {
             included.extend(listed_files(&own));

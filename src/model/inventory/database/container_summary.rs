@@ -6,7 +6,7 @@ use super::search_cluster::{SETTINGS, SearchNode};
 use super::{engine, sentinel};
 use crate::model::inventory::ContainerPort;
 use crate::model::inventory::cache::intern::{Interner, SharedStr};
-use crate::model::inventory::manifests::declared::other_store_of_image;
+use crate::model::inventory::manifests::engine_names::other_store_of_image;
 use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::objects::template::network_liveness;
 

@@ -8,14 +8,15 @@ use serde_json::Value;
 
 use super::chart_defaults::{bundled, regenerated_password};
 use super::declared_members::{Implied, MemberTemplates, standalone_by_default};
+use super::engine_names::{engine_of, engine_of_kind, is_listed, is_tool, other_store_of_image};
 use super::helm::{Release, releases};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::yaml;
 use crate::model::inventory::cache::world::{World, namespace};
-use crate::model::inventory::database::{basename, by_image, by_name, engines};
+use crate::model::inventory::database::{by_image, engines};
 use crate::model::inventory::objects::workload::ANNOTATION_PREFIX;
 use crate::model::inventory::{Group, GroupId, Inventory, Labels, Origin};
-use crate::operators::{DatabaseOperator, values_at};
+use crate::operators::values_at;
 
 pub(in crate::model::inventory) static TABLE: LazyLock<Value> = LazyLock::new(|| {
     let documents = yaml::read(include_str!("../../../../profiles/declarations.yaml"), usize::MAX);
@@ -265,76 +266,6 @@ fn of_resource(object: &Object, world: &World<'_>) -> Option<Declared> {
         Declaration { entry, values: object.value(), prefix: String::new(), is_complete: true };
     let group = group_of(object, namespace(object), "");
     Some(declaration.declare(object, group, engine, format!("its {kind}")))
-}
-
-fn is_listed(list: &str, name: &str) -> bool {
-    TABLE[list].as_array().into_iter().flatten().any(|listed| listed == name)
-}
-
-fn is_tool(name: &str) -> bool {
-    name.split(['-', '_']).any(|word| is_listed("tools", word))
-}
-
-/// Returns the engine that the kind of an unknown operator's resource names, as `Kafka` or `RedisCluster` do. That of a mere
-/// `Cluster` starts its API group.
-fn engine_of_kind(object: &Object) -> Option<&'static str> {
-    let reference = object.reference();
-    let kind = reference.kind.to_lowercase();
-    let is_cloud_service = object.value()["spec"].get("forProvider").is_some()
-        || reference.group.contains("cloud.google.com");
-    let is_candidate = reference.group.contains('.')
-        && DatabaseOperator::of(&reference.group).is_none()
-        && !is_cloud_service;
-    if !is_candidate {
-        return None;
-    }
-
-    match kind.strip_suffix("cluster").unwrap_or(&kind) {
-        "" => by_name(reference.group.split('.').next()?),
-        name => by_name(name),
-    }
-}
-
-/// Returns the name of a store that firebreak knows nothing else about.
-fn other_store(name: &str) -> Option<&'static str> {
-    TABLE["others"].as_array()?.iter().filter_map(Value::as_str).find(|other| *other == name)
-}
-
-/// Returns the store that an image runs, if firebreak knows nothing else about it.
-pub(in crate::model::inventory) fn other_store_of_image(image: &str) -> Option<&'static str> {
-    other_store(basename(image))
-}
-
-/// Whether text that cannot be parsed names an engine, or a chart that brings one.
-pub(crate) fn mentions_database(text: &str) -> bool {
-    let text = text.to_lowercase();
-    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '-');
-    let words: BTreeSet<&str> = words.collect();
-    words.into_iter().any(|word| {
-        word == "statefulset"
-            || !TABLE["bundles"][word].is_null()
-            // A chart with `keys` has a name that is too common to tell.
-            || !is_listed("withoutData", word) && engine_of(word, Some(&Value::Null)).is_some()
-    })
-}
-
-/// Returns the engine that a chart of this name installs. Its values are `None` if some are unknown.
-fn engine_of<'c>(chart: &'c str, values: Option<&Value>) -> Option<&'c str> {
-    let entry = &TABLE["charts"][chart];
-    if let Some((keys, values)) = entry["keys"].as_array().zip(values) {
-        keys.iter().filter_map(Value::as_str).find(|key| !values[key].is_null())?;
-    }
-    let by_word = || {
-        chart
-            .split('-')
-            .chain([chart])
-            .filter_map(by_name)
-            .rfind(|engine| engines().contains(engine))
-    };
-    entry["engine"]
-        .as_str()
-        .or_else(|| other_store(chart))
-        .or_else(|| by_word().filter(|_| !is_tool(chart)))
 }
 
 fn of_release(release: &Release<'_>) -> Vec<Declared> {

@@ -5,6 +5,7 @@ pub(super) mod definition;
 pub(super) mod helm_values;
 pub(crate) mod helm;
 mod chart_defaults;
+pub(super) mod engine_names;
 pub(super) mod declared;
 pub(super) mod declared_members;
 pub(super) mod volume_requests;

@@ -15,7 +15,7 @@ use crate::model::inventory::objects::lenient::list;
 use crate::model::inventory::{Group, Inventory};
 
 /// A kind, a field or a name that contains one of these is about backups.
-const BACKUP_WORDS: [&str; 6] = ["backup", "backrest", "dump", "objectstore", "restic", "velero"];
+const BACKUP_WORDS: [&str; 5] = ["backup", "backrest", "dump", "objectstore", "restic"];
 
 const SECRET: &str = "Secret";
 const CONFIG_MAP: &str = "ConfigMap";

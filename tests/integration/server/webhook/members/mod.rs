@@ -148,6 +148,38 @@ fn is_called_safe(verdict: &Verdict) -> bool {
         && verdict.warnings.iter().all(|warning| !warning.plain().contains("no quorum"))
 }
 
+/// Carries a request out if it is called safe, and then counts it by its kind.
+async fn send_random_request(simulation: &mut Simulation, admitted: &mut BTreeMap<&str, usize>) {
+    let action = simulation.cluster.random_action(&mut simulation.rng);
+    if !simulation.ask(action).await.is_some_and(|verdict| is_called_safe(&verdict)) {
+        return;
+    }
+
+    *admitted.entry(action.kind()).or_default() += 1;
+
+    // No webhook can keep a rollout from going on when a member recovers while its eviction is held up.
+    // The manual names that limit.
+    let may_be_held =
+        matches!(action, Action::Evict(ordinal) if simulation.cluster.is_ready(ordinal));
+    if may_be_held && simulation.rng.bool() {
+        let due = simulation.history.len() + simulation.rng.usize(..MAX_DELAY);
+        simulation.pending.push((due, action));
+    } else {
+        simulation.cluster.carry_out(action);
+    }
+}
+
+/// Asks to evict each of these members, and keeps those that are denied.
+async fn retry_evictions(simulation: &mut Simulation, waiting: &mut Vec<usize>) {
+    for ordinal in waiting.clone() {
+        let verdict = simulation.ask(Action::Evict(ordinal)).await;
+        if verdict.is_some_and(|verdict| verdict.decision != Decision::Deny) {
+            simulation.cluster.carry_out(Action::Evict(ordinal));
+            waiting.retain(|other| *other != ordinal);
+        }
+    }
+}
+
 #[tokio::test(start_paused = true)]
 async fn no_admitted_sequence_takes_the_quorum() {
     let mut admitted = BTreeMap::<&str, usize>::new();
@@ -158,22 +190,7 @@ async fn no_admitted_sequence_takes_the_quorum() {
             // Requests come in bursts, between which the database can recover.
             let burst = if simulation.rng.u8(..8) == 0 { 3 } else { 0 };
             for _ in 0..burst {
-                let action = simulation.cluster.random_action(&mut simulation.rng);
-                if !simulation.ask(action).await.is_some_and(|verdict| is_called_safe(&verdict)) {
-                    continue;
-                }
-
-                *admitted.entry(action.kind()).or_default() += 1;
-
-                // No webhook can keep a rollout from going on when a member recovers while its eviction is held up.
-                // The manual names that limit.
-                let may_be_held = matches!(action, Action::Evict(ordinal) if simulation.cluster.is_ready(ordinal));
-                if may_be_held && simulation.rng.bool() {
-                    let due = simulation.history.len() + simulation.rng.usize(..MAX_DELAY);
-                    simulation.pending.push((due, action));
-                } else {
-                    simulation.cluster.carry_out(action);
-                }
+                send_random_request(&mut simulation, &mut admitted).await;
             }
 
             simulation.step().await;
@@ -194,12 +211,8 @@ async fn every_drain_of_a_healthy_database_ends() {
 
         // All nodes are drained at once, and each drain retries every five seconds.
         for second in 0..200 {
-            for ordinal in waiting.clone().into_iter().filter(|_| second % 5 == 0) {
-                let verdict = simulation.ask(Action::Evict(ordinal)).await;
-                if verdict.is_some_and(|verdict| verdict.decision != Decision::Deny) {
-                    simulation.cluster.carry_out(Action::Evict(ordinal));
-                    waiting.retain(|other| *other != ordinal);
-                }
+            if second % 5 == 0 {
+                retry_evictions(&mut simulation, &mut waiting).await;
             }
 
             simulation.step().await;
