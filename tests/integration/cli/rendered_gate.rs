@@ -146,6 +146,29 @@ fn repair_of_a_kustomization_is_no_removal() {
 
 #[test]
 #[ignore = "needs kubectl helm"]
+fn repair_below_a_deployer_is_no_removal_and_excuses_no_other_rename() {
+    let sync = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {path: apps, prune: true}\n";
+    let in_namespace =
+        |name: &str, resources: &str| format!("namespace: {name}\nresources: [{resources}]\n");
+    let dir = committed(&[
+        ("sync.yaml", sync),
+        ("apps/kustomization.yaml", "resources: [shop, billing]\n"),
+        ("apps/shop/kustomization.yaml", &in_namespace("shop", "db.yaml, misspelled.yaml")),
+        ("apps/shop/db.yaml", CLUSTER),
+        ("apps/billing/kustomization.yaml", &in_namespace("billing", "db.yaml")),
+        ("apps/billing/db.yaml", &CLUSTER.replace("orders", "ledger")),
+    ]);
+
+    dir.add("apps/shop/kustomization.yaml", &in_namespace("shop", "db.yaml"));
+    let repair = gate(&dir).describe();
+    assert!(!repair.contains("is denied"), "{repair}");
+
+    dir.add("apps/billing/db.yaml", &CLUSTER.replace("orders", "ledger-2"));
+    assert_output(&gate(&dir), 1, &["Cluster billing/ledger is denied"]);
+}
+
+#[test]
+#[ignore = "needs kubectl helm"]
 fn argo_builds_the_kustomization_of_a_directory_that_also_has_a_chart() {
     let dir = committed(&[
         ("app.yaml", APPLICATION),

@@ -35,16 +35,12 @@ impl Scan<'_> {
                 layout.parts.iter().for_each(|part| clusters_of[*part].push(cluster));
             }
         }
-        let unrendered = self.output.unrendered.iter().map(|input| self.identity_of(&input.file));
-        let unrendered: BTreeSet<PathBuf> = unrendered.collect();
+        let unrendered = self.unrendered_inputs();
 
         let mut all = Vec::new();
         for (part, clusters) in parts.all.iter().zip(clusters_of) {
             let deployer = parts.deployment_of(part).map(deployer_of);
-            let is_unrendered = match &deployer {
-                Some(deployer) => unrendered.contains(&self.identity_of(&deployer.file)),
-                None => part.kind == Kind::Bundle && unrendered.contains(&part.file),
-            };
+            let sources = self.unrendered_sources(part, parts, &unrendered);
 
             for (position, usage) in &part.objects {
                 let manifest = &parts.manifests[*position];
@@ -58,12 +54,45 @@ impl Scan<'_> {
                     deployer: if is_applied { deployer.clone() } else { None },
                     part: part.file.strip_prefix(root).unwrap_or(&part.file).to_owned(),
                     is_applied,
-                    is_unrendered,
+                    is_unrendered: !sources.is_empty()
+                        && sources.contains(&self.identity_of(&manifest.file)),
                     clusters: clusters.iter().copied().filter(has_it).collect(),
                 });
             }
         }
         all
+    }
+
+    /// Returns the files that each unrendered kustomization or deployer would have been built from.
+    fn unrendered_inputs(&self) -> BTreeMap<PathBuf, BTreeSet<PathBuf>> {
+        let mut by_input = BTreeMap::<_, BTreeSet<_>>::new();
+        for input in self.output.unrendered.iter().filter(|input| !input.is_of_other_tool()) {
+            let sources = input.inputs.paths.iter().map(|path| kustomization::identity(path));
+            by_input.entry(self.identity_of(&input.file)).or_default().extend(sources);
+        }
+        by_input
+    }
+
+    /// Returns the files of a part that were read as they are written. Another overlay may build the same files well.
+    fn unrendered_sources<'u>(
+        &self,
+        part: &Part,
+        parts: &Parts,
+        unrendered: &'u BTreeMap<PathBuf, BTreeSet<PathBuf>>,
+    ) -> BTreeSet<&'u PathBuf> {
+        let deployment = parts.deployment_of(part);
+        let is_of_part = |input: &PathBuf| match deployment {
+            Some(deployment) => {
+                deployment.included.contains(input)
+                    || self.identity_of(&deployment.deployer.file) == *input
+            }
+            None => part.kind == Kind::Bundle && part.file == *input,
+        };
+        unrendered
+            .iter()
+            .filter(|(input, _)| is_of_part(input))
+            .flat_map(|(_, sources)| sources)
+            .collect()
     }
 }
 

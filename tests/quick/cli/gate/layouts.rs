@@ -105,7 +105,7 @@ fn of_rendered_output([before, after]: &[Clusters; 2]) -> BTreeSet<String> {
 #[test]
 fn names_of_directories_change_no_finding_and_rendered_output_gets_the_same() {
     let mut all = BTreeSet::new();
-    for seed in seeds(cases() / 400) {
+    for seed in seeds((cases() / 400).clamp(5, 100)) {
         let mut rng = Rng::with_seed(seed);
         let commit = random_commit(&mut rng);
 
