@@ -10,6 +10,7 @@ spec:
     databases: [postgresql, mysql] # > Applies to every postgresql or mysql database with a pod
     pods: {matchLabels: {tier: data}} # > with a pod whose label tier is data in a namespace
     namespaces: {matchExpressions: [{key: env, operator: NotIn, values: [dev, test]}]} # > whose label env is not dev or test.
+    except: [{namespace: billing, name: reports, reason: it is rebuilt each night}] # > It leaves out the database billing/reports: it is rebuilt each night.
   teams:
     isolate: true
     trustedNamespaces: [velero] # > may not back up, restore or reserve these databases, except for velero.

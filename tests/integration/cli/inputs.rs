@@ -287,8 +287,8 @@ fn invalid_policy_is_rejected_even_if_another_is_in_force() {
             "mild.yaml",
         ])
     };
-    // Two policies may have the same name, since each may be for a different cluster.
-    shop.add("policies/a.yaml", POLICY);
+    // Policies of two directories may have the same name, since each may be for a different cluster.
+    shop.add("policies/other/a.yaml", POLICY);
     shop.add("policies/b.yaml", &POLICY.replace("25", "50"));
     assert_output(&check(), 0, &["3 read: 0 denied"]);
     shop.add("policies/b.yaml", &POLICY.replace("25", "250"));
