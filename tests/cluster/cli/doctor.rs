@@ -90,7 +90,7 @@ fn check_rollback(flags: &[&str]) {
 fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
     let binding = "validatingadmissionpolicybinding/firebreak-confinement";
     cluster.kubectl(&["delete", binding]).succeeds();
-    expect(flags, 0, &[("Confinement", "Warning")]);
+    expect(flags, 1, &[("Confinement", "Problem")]);
 }
 
 /// Returns the configurations that guard pods and data, with the address and CA of the registered one.
