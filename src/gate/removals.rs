@@ -187,7 +187,7 @@ impl Comparison<'_> {
         }
         let strictest = match (removal.pruning, deployer) {
             (Pruning::Manual, None) => Enforcement::Warn,
-            // Whoever prunes later, or turns pruning on, sees no more of the database in Git.
+            // A later prune deletes it without review, because it is no longer in Git.
             (Pruning::Manual, Some(_)) | (Pruning::Automatic | Pruning::Never, _) => {
                 Enforcement::Deny
             }
