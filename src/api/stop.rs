@@ -153,13 +153,13 @@ impl StoppedObject {
             name: it.name.clone(),
             state,
             message,
-            command: command.as_ref().map(Command::plain),
+            command: command.as_ref().map(Command::for_any_reader),
             arguments: command.map(Advice::from).unwrap_or_default().into(),
         }
     }
 
     pub(crate) fn set_command(&mut self, command: Option<Command>) {
-        self.command = command.as_ref().map(Command::plain);
+        self.command = command.as_ref().map(Command::for_any_reader);
         self.arguments = command.map(Advice::from).unwrap_or_default().into();
     }
 
@@ -168,7 +168,7 @@ impl StoppedObject {
         let arguments = std::mem::take(&mut self.arguments).advice();
         match arguments.commands().next() {
             Some(command) => self.command = Some(command.line(destination)),
-            // A command that was stored only as text is right for the current context alone.
+            // Release 0.6.0 stored only the text, which is right for the current context alone.
             None if destination == Destination::CURRENT => {}
             None => self.command = None,
         }

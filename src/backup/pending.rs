@@ -2,7 +2,7 @@
 
 use super::record::Record;
 use super::{BackupSkipReason, DatabaseKind, Defaults, InjectionContext, inject, kinds};
-use crate::base::advice::{Advice, Destination, command};
+use crate::base::advice::{Advice, command};
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
 
@@ -41,11 +41,12 @@ pub(crate) fn pending_reason(
                 .namespace(&reference.namespace)
                 .args(["--type", "merge", "--patch", "{}"]);
             let step = Advice::run("its next update adds them; to send one now, run", update);
-            Some(step.sentence(Destination::CURRENT))
+            Some(step.for_any_reader())
         }
         Some(skip) if skip.why == BackupSkipReason::Update => Some(format!(
-            "{}; when a restart is acceptable, run the commands that this prints for this database: firebreak plan --backup --context",
-            skip.message
+            "{}; when a restart is acceptable, run the commands that this prints for this database: {}",
+            skip.message,
+            command!("firebreak plan --backup").for_any_reader()
         )),
         Some(skip) => may_pass(skip.why).then_some(skip.message),
     }

@@ -132,6 +132,7 @@ fn destination(matches: &ArgMatches) -> Destination {
         user: values("read_as").pop(),
         groups: values("read_as_group"),
         worlds: values("world"),
+        is_unknown: false,
     }
 }
 

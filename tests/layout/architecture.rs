@@ -428,6 +428,21 @@ fn core_does_no_io() {
     });
 }
 
+/// What the controllers write is read later, from any context.
+#[test]
+fn controllers_print_no_command_for_the_current_context() {
+    assert_no_findings(&SOURCES, |file| {
+        if !is_in(file, &["src/server/controller/"]) {
+            return Vec::new();
+        }
+
+        let lines = file
+            .lines()
+            .filter(|(_, line)| line.contains(".plain()") || line.contains("Destination::CURRENT"));
+        lines.map(|(number, _)| (number, "use `for_any_reader`".to_owned())).collect()
+    });
+}
+
 /// `.clippy.toml` does the same for the fields of `Database`.
 #[test]
 fn only_the_assessment_reads_the_facts_about_backups() {

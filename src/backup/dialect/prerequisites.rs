@@ -7,7 +7,7 @@ use super::Dialect;
 use crate::api::backup_defaults::MissingSecret;
 use crate::backup::context::{ClusterLookup, STORAGE_REACHABLE, SecretState};
 use crate::backup::defaults::CompiledDefaults;
-use crate::base::advice::{Advice, Destination, command};
+use crate::base::advice::{Advice, command};
 use crate::base::gitops::FIELD_MANAGER;
 use crate::base::object::Object;
 
@@ -131,7 +131,7 @@ pub(crate) fn enabling_step(object: &Object) -> Option<Advice> {
 /// test needs nothing.
 pub(crate) fn storage_step(object: &Object) -> Option<String> {
     if let Some(step) = enabling_step(object) {
-        return Some(step.sentence(Destination::CURRENT));
+        return Some(step.for_any_reader());
     }
 
     let conditions = object.at(&["status", "conditions"]).and_then(Value::as_array);

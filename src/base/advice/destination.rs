@@ -30,7 +30,7 @@ const LIVE_ONLY: [&[&str]; 13] = [
     &["undelete"],
 ];
 
-/// Stands for the context of the cluster that files describe. The current one may be any other.
+/// Stands for a context that firebreak cannot know. The current one may be any other.
 pub(super) const ANY_CONTEXT: &str = "CONTEXT";
 
 /// Where printed commands must go. By default that is the reader's current context.
@@ -43,17 +43,28 @@ pub struct Destination {
     pub(crate) groups: Vec<String>,
     /// The files that were read in place of a cluster.
     pub(crate) worlds: Vec<String>,
+    /// The reader has to fill in the context.
+    pub(crate) is_unknown: bool,
 }
 
 impl Destination {
     /// For a reader who has just sent a request to the cluster, and for advice that is about no cluster.
-    pub const CURRENT: &'static Self = &Self {
-        kubeconfig: None,
-        context: None,
-        user: None,
-        groups: Vec::new(),
-        worlds: Vec::new(),
-    };
+    pub const CURRENT: &'static Self = &Self::without_flags(false);
+
+    /// For a status, an Event or a notification. It is read later, from any context, so a command that is pasted
+    /// unchanged must fail instead of reaching another cluster.
+    pub(crate) const UNKNOWN: &'static Self = &Self::without_flags(true);
+
+    const fn without_flags(is_unknown: bool) -> Self {
+        Self {
+            kubeconfig: None,
+            context: None,
+            user: None,
+            groups: Vec::new(),
+            worlds: Vec::new(),
+            is_unknown,
+        }
+    }
 
     /// Adds the flags to one call of a program.
     pub(super) fn address<'a>(&'a self, call: &mut Vec<&'a str>) {
@@ -87,7 +98,9 @@ impl Destination {
         }
 
         let mut flags = Vec::new();
-        if self.worlds.is_empty() {
+        if self.is_unknown {
+            flags.extend(["--context", ANY_CONTEXT]);
+        } else if self.worlds.is_empty() {
             // Impersonation needs a live cluster.
             let needs_cluster = bare.is_some() || self.user.is_some();
             if needs_cluster && self.context.is_none() && self.kubeconfig.is_none() {
@@ -110,6 +123,10 @@ impl Destination {
 
     /// Returns the flags of a program that has these names for them.
     fn flags(&self, [context, user, group]: [&'static str; 3]) -> Vec<&str> {
+        if self.is_unknown {
+            return vec![context, ANY_CONTEXT];
+        }
+
         let mut flags = Vec::new();
         for (flag, values) in [
             ("--kubeconfig", self.kubeconfig.as_slice()),

@@ -80,6 +80,11 @@ impl Command {
         self.line(Destination::CURRENT)
     }
 
+    /// Returns the line for a status, an Event or a notification.
+    pub(crate) fn for_any_reader(&self) -> String {
+        self.line(Destination::UNKNOWN)
+    }
+
     /// Returns each run of arguments, with the flags for the destination, and the syntax that follows it.
     fn calls<'a>(&'a self, destination: &'a Destination) -> Vec<(Vec<&'a str>, Option<Shell>)> {
         let mut calls = vec![(Vec::new(), None)];
@@ -131,6 +136,11 @@ impl Advice {
     #[must_use]
     pub fn plain(&self) -> String {
         self.text(Destination::CURRENT)
+    }
+
+    /// Lays it out on one line for a status, an Event or a notification.
+    pub(crate) fn for_any_reader(&self) -> String {
+        self.sentence(Destination::UNKNOWN)
     }
 
     /// Returns the text of each step, for a list.

@@ -2,6 +2,24 @@
 
 use super::*;
 
+#[test]
+fn command_for_any_reader_reaches_no_cluster_until_its_context_is_filled_in() {
+    let lines = [
+        command!("kubectl delete pod pg-1"),
+        command!("helm rollback shop"),
+        command!("firebreak approve shop/failover"),
+        command!("firebreak plan --backup --context"),
+    ];
+
+    let expected = [
+        "kubectl --context CONTEXT delete pod pg-1",
+        "helm --kube-context CONTEXT rollback shop",
+        "firebreak approve shop/failover --context CONTEXT",
+        "firebreak plan --backup --context CONTEXT",
+    ];
+    assert_eq!(lines.map(|command| command.for_any_reader()), expected);
+}
+
 fn production() -> Destination {
     Destination { context: Some("eu prod".to_owned()), ..Destination::default() }
 }

@@ -98,7 +98,7 @@ impl LiveClusterArgs {
             context: self.context.clone().filter(|name| !name.is_empty()),
             user: self.read_as.clone(),
             groups: self.read_as_group.clone(),
-            worlds: Vec::new(),
+            ..Destination::default()
         }
     }
 

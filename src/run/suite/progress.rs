@@ -316,7 +316,7 @@ impl Planner<'_> {
             return Err(cause);
         }
         if let Some(command) = approval_command(experiment) {
-            return fail("NotApproved", format!("approve it with: {}", command.plain()));
+            return fail("NotApproved", format!("approve it with: {}", command.for_any_reader()));
         }
         match self.compile(experiment) {
             Ok(compiled) if compiled.spec.suspend || experiment.is_terminating() => {

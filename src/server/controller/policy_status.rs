@@ -23,7 +23,6 @@ use crate::api::common::condition::Condition;
 use crate::api::policy::BlastRadiusPolicyStatus;
 use crate::api::policy::exemption::{ExemptionSpec, ExemptionState};
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
-use crate::base::advice::Destination;
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
 use crate::cluster::k8s::view::ViewSource;
@@ -266,7 +265,7 @@ fn selects_nothing_condition(
     if inventory.unavailable().is_some() {
         return before.iter().find(|it| it.type_ == SELECTS_NOTHING).cloned();
     }
-    let message = lint(policy, &[], inventory).pop()?.message.sentence(Destination::CURRENT);
+    let message = lint(policy, &[], inventory).pop()?.message.for_any_reader();
     Some(Condition::with_status(
         SELECTS_NOTHING,
         true,
@@ -287,8 +286,7 @@ fn exemption_warnings(exemption: &Object, view: &View) -> Value {
         return stored_warnings(exemption);
     }
     let lints = lint(exemption, &[&view.policies], &view.inventory);
-    let messages: Vec<String> =
-        lints.into_iter().map(|it| it.message.sentence(Destination::CURRENT)).collect();
+    let messages: Vec<String> = lints.into_iter().map(|it| it.message.for_any_reader()).collect();
     json!(Some(messages).filter(|it| !it.is_empty()))
 }
 

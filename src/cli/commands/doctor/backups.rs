@@ -8,7 +8,7 @@ use crate::api::experiment::restore::RestoreMethod;
 use crate::api::policy::GROUP;
 use crate::backup::enabling_step;
 use crate::backup::{KIND, PREREQUISITES_MET};
-use crate::base::advice::{Advice, Destination, advice, command};
+use crate::base::advice::{Advice, advice, command};
 use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
@@ -46,9 +46,9 @@ pub(super) fn check_copies(observed: &Observation) -> Vec<Finding> {
 
 /// Adds the steps that the status of a BackupDefaults lists, one on each line of `message`.
 fn with_prerequisites(finding: Finding, defaults: &Object, message: &str) -> Finding {
-    // The status has this command for a reader of the current context, so it is written again.
+    // The status has this command without a context, so it is written again.
     let enabling = enabling_step(defaults);
-    let stored = enabling.as_ref().map(|step| step.sentence(Destination::CURRENT));
+    let stored = enabling.as_ref().map(Advice::for_any_reader);
     let (own, others): (Vec<&str>, Vec<&str>) =
         message.lines().partition(|line| stored.as_deref() == Some(line));
 

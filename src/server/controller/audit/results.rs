@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::base::advice::Destination;
 use crate::cluster::k8s::backup::BackupCoverage;
 use crate::guard::judge::Verdict;
 use crate::guard::policy::{Enforcement, Reason, Violation};
@@ -119,7 +120,7 @@ pub(super) fn violation_result(violation: &Violation) -> PolicyResult {
         "" => BUILT_IN_POLICY,
         policy => policy,
     };
-    let parts = [violation.message.as_str(), &violation.remedy.plain()];
+    let parts = [violation.message.as_str(), &violation.remedy.text(Destination::UNKNOWN)];
     let parts: Vec<&str> = parts.into_iter().filter(|it| !it.is_empty()).collect();
     PolicyResult {
         word: kind,

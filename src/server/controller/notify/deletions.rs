@@ -9,7 +9,7 @@ use super::events::MAX_AGE;
 use crate::api::history::HistoryPageSpec;
 use crate::api::history::deletion::DeletionRecord;
 use crate::api::notification::{Notification, NotificationEvent};
-use crate::base::advice::Destination;
+use crate::base::advice::{Destination, command};
 use crate::cluster::k8s::record_pages::selector_after;
 use crate::cluster::k8s::watch::Mirror;
 use crate::run::history::HISTORY_PAGE;
@@ -61,8 +61,10 @@ impl DeletionPages {
 
 fn notification(record: &DeletionRecord) -> Notification {
     let DeletionRecord { kind, namespace, name, time, .. } = record;
-    let mut lines = record.summary(Destination::CURRENT);
-    lines.push(format!("Details: firebreak backups --deleted {namespace}/{name}"));
+    let mut lines = record.summary(Destination::UNKNOWN);
+    let details = command!("firebreak backups --deleted {}/{}", namespace, name);
+    lines.push(format!("Details: {}", details.for_any_reader()));
+
     let subject = format!("{kind} {namespace}/{name}");
     let cause = format!("{} {}", time.0, record.effect);
     Notification::new(NotificationEvent::DatabaseDeleted, subject, cause, time.0, lines.join("\n"))

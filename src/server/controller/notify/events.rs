@@ -134,7 +134,7 @@ impl Sources {
                 .in_namespaces(target.chain([it.namespace.as_str()]))
         };
         let approval = approval_command(experiment).map(|command| {
-            let message = format!("Approve this version with: {}", command.plain());
+            let message = format!("Approve this version with: {}", command.for_any_reader());
             new(NotificationEvent::ApprovalNeeded, &generation, message)
         });
         let status: SanctionedExperimentStatus = stored_runs::status(experiment);
@@ -224,7 +224,7 @@ impl Sources {
             if let Some(own) = exemption.as_override() {
                 let time =
                     if exemption.is_active(self.now) { Some(self.now) } else { exemption.created };
-                let message = format!("{own}\nTo end it: {}", own.end_command().plain());
+                let message = format!("{own}\nTo end it: {}", own.end_command().for_any_reader());
                 all.extend(time.map(|time| Notification {
                     message,
                     ..new(NotificationEvent::OverrideCreated, until, time)

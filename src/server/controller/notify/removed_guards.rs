@@ -12,6 +12,7 @@ use super::delivery::Courier;
 use super::events::selects;
 use crate::api::history::intervention::Intervention;
 use crate::api::notification::{Notification, NotificationEvent, NotificationRouteSpec};
+use crate::base::advice::command;
 use crate::base::object::Object;
 use crate::cluster::k8s::Task;
 use crate::cluster::k8s::dynamic::DynamicClient;
@@ -44,8 +45,10 @@ impl Courier {
 
     async fn announce(&self, removal: &Intervention, routes: Option<Vec<Object>>) {
         let Intervention { object, user, effect, .. } = removal;
-        let message =
-            format!("By {user}: {effect}.\nTo see what is still guarded: firebreak doctor");
+        let message = format!(
+            "By {user}: {effect}.\nTo see what is still guarded: {}",
+            command!("firebreak doctor").for_any_reader()
+        );
         let notification = Notification::new(
             NotificationEvent::GuardRemoved,
             object,

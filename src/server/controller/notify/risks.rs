@@ -14,6 +14,7 @@ use super::Notifier;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::history::{HistoryPage, ReportedRun};
 use crate::api::notification::{Notification, NotificationEvent};
+use crate::base::advice::Destination;
 use crate::cluster::k8s::dynamic::{ApiError, with_timeout};
 use crate::cluster::telemetry::metrics::Family;
 use crate::cluster::telemetry::metrics::metrics;
@@ -139,7 +140,7 @@ impl RiskMonitor {
                 reason.name(),
                 finding.severity.name(),
                 finding.evidence.join("; "),
-                finding.fix.plain()
+                finding.fix.text(Destination::UNKNOWN)
             );
             let notification =
                 Notification::new(NotificationEvent::RiskFound, group, reason.name(), now, message);

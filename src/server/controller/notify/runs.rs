@@ -9,6 +9,7 @@ use crate::api::experiment::sanctioned::SubjectSpec;
 use crate::api::experiment::status::{RunOutcome, RunPhase};
 use crate::api::history::ReportedRun;
 use crate::api::notification::{Notification, NotificationEvent, NotifiedRun};
+use crate::base::advice::command;
 use crate::base::identity;
 use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::run::advance::DURATION_OVER;
@@ -29,9 +30,8 @@ pub(super) fn of_run(run: &StoredRun, now: Timestamp) -> [Option<Notification>; 
     let new = |event, time, message| about_run(event, run, time, message);
     let hypothesis = frozen.map_or("unknown", |it| &it.hypothesis);
     let approval = run.approval_request().map(|request| {
-        let message = format!(
-            "Approve it with: firebreak approve {name}\n{request}\nHypothesis: {hypothesis}"
-        );
+        let approve = command!("firebreak approve {}", name).for_any_reader();
+        let message = format!("Approve it with: {approve}\n{request}\nHypothesis: {hypothesis}");
         new(NotificationEvent::ApprovalNeeded, now, message)
     });
     let is_breach = |reason: &str| {
@@ -51,8 +51,9 @@ pub(super) fn of_run(run: &StoredRun, now: Timestamp) -> [Option<Notification>; 
     let finished = (is_closed && status.outcome.is_some()).then(|| {
         let summary = run.summary();
         let message = format!(
-            "{}\nReport: firebreak report {name}\n{}Hypothesis: {hypothesis}",
+            "{}\nReport: {}\n{}Hypothesis: {hypothesis}",
             describe_outcome(run, &summary),
+            command!("firebreak report {}", name).for_any_reader(),
             accountability(run)
         );
         with_result(new(NotificationEvent::RunFinished, since, message), run, &summary)

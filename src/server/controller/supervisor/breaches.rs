@@ -230,7 +230,8 @@ impl Supervisor {
         }
         for Stall { schedule, violation } in stalls {
             if let Some(found) = existing.get(schedule) {
-                let message = format!("{}; {}", violation.message, violation.remedy.plain());
+                let message =
+                    format!("{}; {}", violation.message, violation.remedy.for_any_reader());
                 drop(self.events.emit(found.object, violation.reason.name(), &message, &message));
             }
             samples.push(sample(Family::StalledSchedules, &[&schedule.namespace, &schedule.name]));
@@ -260,7 +261,7 @@ fn abort_event(
             "; deleted, because Chaos Mesh does not let firebreak pause it".to_owned()
         }
         Attempt::Accepted => restart.map_or_else(String::new, |command| {
-            advice!["; it stays paused until you run ", command].plain()
+            advice!["; it stays paused until you run ", command].for_any_reader()
         }),
     };
     Some(("ChaosAborted", format!("{}{remark}", cause.reason)))

@@ -51,7 +51,7 @@ impl Supervisor {
                 "policy {} denies it: {}; {}",
                 denial.policy,
                 denial.message,
-                denial.remedy.gist().plain()
+                denial.remedy.gist().for_any_reader()
             ));
         }
         let grace = is_stuck.then_some(SHORT_GRACE_SECONDS);
