@@ -18,11 +18,11 @@ use crate::support::planted::Markers;
 use crate::support::read_only::read_only_api;
 use crate::support::seeds::seeds;
 use crate::support::shop::assert_output;
-use crate::support::source::{root, sources};
+use crate::support::source::{root, source, sources};
 use crate::support::world::World;
 
 /// The commands that print something about the objects of a cluster.
-const COMMANDS: [&str; 18] = [
+const COMMANDS: [&str; 20] = [
     "snapshot",
     "snapshot --hash-names --salt pepper",
     "audit",
@@ -35,6 +35,8 @@ const COMMANDS: [&str; 18] = [
     "databases --format json",
     "hash-names --salt pepper requests.yaml",
     "plan requests.yaml",
+    "plan --backup --backup-defaults defaults.yaml",
+    "plan --backup --backup-defaults defaults.yaml --format json",
     "report --since 24h --format html",
     "risks",
     "risks --format json",
@@ -85,6 +87,7 @@ async fn no_command_prints_a_marker() {
         world.objects.extend(live.step_by(4).cloned());
         let cluster = LiveCluster::start(read_only_api(&world)).await;
         cluster.dir.add("requests.yaml", &yaml_stream(&reviews));
+        cluster.dir.add("defaults.yaml", &source("policies/backup-defaults-all.yaml").text);
 
         for command in COMMANDS {
             let output = if command.starts_with("hash-names") {

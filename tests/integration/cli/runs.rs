@@ -778,6 +778,36 @@ async fn status_of_one_run_shows_it_in_full() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn report_on_a_run_has_no_credential_of_its_chaos_or_its_probes() {
+    let headers = json!({"Authorization": "Bearer hunter2"});
+    let fault = json!({"target": "Request", "port": 80, "mode": "one", "replace": {"headers": headers},
+        "selector": {"namespaces": ["team"]}});
+    let chaos = resource(CHAOS_MESH, "HTTPChaos", "team/auth", &json!({"spec": fault}));
+    let probe = json!({"name": "login", "exec": {"command": ["psql", "password=hunter2"]}});
+    let frozen = json!({"hypothesis": "it holds", "workload": {"kind": "StatefulSet", "name": "ledger"},
+        "chaos": {"apiVersion": CHAOS_MESH, "kind": "HTTPChaos", "spec": fault}, "probes": [probe]});
+
+    let mut status = closed_status("Passed", "Recovered", "recovered in 6-9s");
+    status["chaosObject"] = json!({"apiVersion": CHAOS_MESH, "kind": "HTTPChaos", "namespace": "team",
+        "name": "auth", "object": chaos});
+    let run = json!({"spec": {"experiment": "auth", "frozen": frozen}, "status": status});
+
+    let cluster = TestCluster::start().await;
+    cluster.add(resource(FIREBREAK, "ExperimentRun", "team/auth-1", &run));
+    for command in ["status", "report"] {
+        for format in [&[][..], &["-o", "json"]] {
+            let output = cluster.run(&[&[command, "team/auth-1"], format].concat());
+            assert_output(&output, 0, &["it holds"]);
+            assert!(!output.describe().contains("hunter2"), "{}", output.describe());
+        }
+    }
+
+    let report = cluster.run(&["status", "team/auth-1", "-o", "json"]).json();
+    assert_eq!(report["spec"]["frozen"]["workload"]["name"], "ledger");
+    assert_eq!(report["status"]["chaosObject"]["object"]["spec"]["mode"], "one");
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn status_of_one_run_escapes_control_characters() {
     let cluster = TestCluster::start().await;
     let message = "one\u{1b}[2J\rtwo\nOutcome: Passed";

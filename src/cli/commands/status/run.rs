@@ -5,6 +5,7 @@ use std::io::Write;
 use kube::Client;
 use kube::ResourceExt as _;
 use serde::Serialize;
+use serde_json::Value;
 
 use super::RunRow;
 use crate::api::experiment::ExperimentRun;
@@ -12,6 +13,7 @@ use crate::api::experiment::clients::ClientsStatus;
 use crate::api::experiment::run::ExperimentRunSpec;
 use crate::api::experiment::status::{ExperimentRunStatus, RunPhase};
 use crate::base::identity::{self, APPROVER, REQUESTER};
+use crate::base::object::Object;
 use crate::cli::commands::report::figures::{figures, not_measured};
 use crate::cli::commands::report::find_run;
 use crate::cli::inputs::lookup::{NamespacedName, list_visible};
@@ -20,6 +22,7 @@ use crate::cli::terminal::Format;
 use crate::cli::terminal::columns::columns;
 use crate::cli::terminal::sanitize::sanitize_text;
 use crate::cluster::k8s::stored_runs::{StoredRun, approval_request};
+use crate::model::redact::Redactor;
 use crate::run::availability;
 use crate::run::narrative::{Narrative, is_remark};
 
@@ -93,12 +96,33 @@ pub(super) async fn show(
         stored: &stored,
     };
     match format {
-        Format::Json => report::write(out, &report),
+        Format::Json => report::write(out, &report.without_credentials()?),
         Format::Text => Ok(write!(out, "{}", sanitize_text(&report.render()))?),
     }
 }
 
 impl RunReport<'_> {
+    /// Returns the JSON. The run has copies of its experiment and of its chaos object, whose headers, commands and
+    /// queries may hold credentials.
+    fn without_credentials(&self) -> serde_json::Result<Value> {
+        let mut report = serde_json::to_value(self)?;
+        let redactor = Redactor::default();
+
+        if let Ok(experiment) = self.stored.frozen_object() {
+            let mut spec = redactor.object(&experiment).into_value()["spec"].take();
+            // The text of the report has the hypothesis too.
+            spec["hypothesis"] = report["spec"]["frozen"]["hypothesis"].take();
+            report["spec"]["frozen"] = spec;
+        }
+
+        if let Some(manifest) = report.pointer_mut("/status/chaosObject/object")
+            && let Ok(chaos) = Object::new(manifest.take())
+        {
+            *manifest = redactor.object(&chaos).into_value();
+        }
+        Ok(report)
+    }
+
     fn render(&self) -> String {
         let status = self.status;
         let narrative = self.stored.narrative();
