@@ -6,6 +6,7 @@
 #![allow(clippy::disallowed_fields, reason = "this module reads the facts about databases")]
 
 mod interface;
+mod typed;
 // Code that several operators share.
 mod percona;
 mod pgbackrest;

@@ -3,57 +3,55 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use serde_json::Value;
-
-use super::backups::{ARCHIVING, IN_TREE, enabled};
+use super::backups::ARCHIVING;
+use super::resources::{BarmanStore, ClusterSpec, ClusterStatus, ObjectStore, Plugin};
 use crate::base::object::{Object, ObjectRef};
 use crate::model::inventory::BackupStore;
 use crate::model::inventory::cache::world::{World, namespace};
-use crate::model::inventory::objects::lenient::{condition, list, text};
 use crate::operators::cnpg::{CNPG, OBJECT_STORE};
+use crate::operators::typed::Typed;
 use crate::operators::{ArchiveLocation, ArchiveSetting};
 
 /// Location of a server's backups and WAL.
-pub(crate) struct Archive<'w> {
-    pub(crate) server: &'w str,
-    pub(crate) store: Store<'w>,
+pub(super) struct Archive<'w> {
+    pub(super) server: &'w str,
+    pub(super) store: Store<'w>,
 }
 
-pub(crate) enum Store<'w> {
+pub(super) enum Store<'w> {
     /// An ObjectStore of the plugin, by namespace and name.
     Object(&'w str, &'w str),
     /// Settings inline in a Cluster, or in the status of a Backup.
-    Inline(&'w Value),
+    Inline(BarmanStore<'w>),
 }
 
 impl<'w> Archive<'w> {
     /// Returns the archives that a Cluster writes to.
-    pub(crate) fn all_of(cluster: &'w Object) -> Vec<Self> {
-        let resource = cluster.value();
+    pub(super) fn all_of(cluster: &'w Object) -> Vec<Self> {
+        Self::in_spec(&ClusterSpec::of_cluster(cluster.value()), cluster)
+    }
+
+    /// Like [`Self::all_of`], for a Cluster whose spec has been read.
+    pub(super) fn in_spec(spec: &ClusterSpec<'w>, cluster: &'w Object) -> Vec<Self> {
         let name = cluster.reference().name.as_str();
-        let inline = resource.pointer(IN_TREE);
-        list(resource, "/spec/plugins")
-            .iter()
-            .filter(|plugin| enabled(plugin))
+        spec.enabled_plugins()
             .filter_map(|plugin| Self::of_plugin(plugin, namespace(cluster), name))
-            .chain(inline.map(|settings| Self::inline(settings, name)))
+            .chain(spec.in_tree_store.iter().map(|store| Self::inline(store, name)))
             .collect()
     }
 
-    pub(super) fn of_plugin(plugin: &'w Value, ns: &'w str, default: &'w str) -> Option<Self> {
-        let store = text(plugin, "/parameters/barmanObjectName");
-        let server = text(plugin, "/parameters/serverName");
+    pub(super) fn of_plugin(plugin: &Plugin<'w>, ns: &'w str, default: &'w str) -> Option<Self> {
+        let Plugin { store, server, .. } = *plugin;
         (!store.is_empty()).then_some(Self {
             server: if server.is_empty() { default } else { server },
             store: Store::Object(ns, store),
         })
     }
 
-    pub(in crate::operators) fn inline(settings: &'w Value, default: &'w str) -> Self {
-        let server = text(settings, "/serverName");
+    pub(super) fn inline(store: &BarmanStore<'w>, default: &'w str) -> Self {
         Self {
-            server: if server.is_empty() { default } else { server },
-            store: Store::Inline(settings),
+            server: if store.server.is_empty() { default } else { store.server },
+            store: Store::Inline(store.clone()),
         }
     }
 
@@ -68,26 +66,26 @@ impl<'w> Archive<'w> {
     }
 
     /// Returns the endpoint and the destination path, if known.
-    pub(crate) fn location(&self, world: &World<'w>) -> Option<[&'w str; 2]> {
+    pub(super) fn location(&self, world: &World<'w>) -> Option<[&'w str; 2]> {
         self.location_among(&|namespace, name| world.find(OBJECT_STORE, namespace, name))
     }
 
     pub(super) fn backup_store(&self, world: &World<'w>) -> BackupStore {
-        match self.store {
-            Store::Inline(settings) => BackupStore::of(settings),
+        match &self.store {
+            Store::Inline(store) => BackupStore::of(store.settings),
             Store::Object(namespace, name) => {
                 world.find(OBJECT_STORE, namespace, name).map_or(BackupStore::Unknown, |store| {
-                    BackupStore::of(&store.value()["spec"]["configuration"])
+                    BackupStore::of(ObjectStore::of(store.value()).configuration.settings)
                 })
             }
         }
     }
 
     fn location_among(&self, find_store: FindStore<'_, 'w>) -> Option<[&'w str; 2]> {
-        match self.store {
-            Store::Inline(settings) => location(settings),
+        match &self.store {
+            Store::Inline(store) => store.location(),
             Store::Object(ns, name) => {
-                location(find_store(ns, name)?.value().pointer("/spec/configuration")?)
+                ObjectStore::of(find_store(ns, name)?.value()).configuration.location()
             }
         }
     }
@@ -112,7 +110,7 @@ impl<'w> Archive<'w> {
         self.server == other.server
             && match (&self.store, &other.store) {
                 (Store::Object(_, own), Store::Object(_, other)) => own == other,
-                (Store::Inline(own), Store::Inline(other)) => location(own) == location(other),
+                (Store::Inline(own), Store::Inline(other)) => own.location() == other.location(),
                 // A migration to the plugin keeps the archive.
                 (Store::Object(..), Store::Inline(_)) | (Store::Inline(_), Store::Object(..)) => {
                     true
@@ -137,7 +135,7 @@ fn locations(cluster: &Object, stores: &[Arc<Object>]) -> Vec<ArchiveLocation> {
 pub(super) fn other_writer<'w>(cluster: &'w Object, world: &World<'w>) -> Option<&'w ObjectRef> {
     let texts = |keys: Vec<ArchiveLocation>| keys.iter().map(ArchiveLocation::key).collect();
     let written_by = move |other: &Object, store: &crate::model::inventory::cache::store::Store| {
-        if condition(other.value(), ARCHIVING) != Some("True") {
+        if ClusterStatus::of_cluster(other.value()).conditions.holding(ARCHIVING).is_none() {
             return Vec::new();
         }
         texts(Archive::keys(other, &|namespace, name| store.find(OBJECT_STORE, namespace, name)))
@@ -149,12 +147,6 @@ pub(super) fn other_writer<'w>(cluster: &'w Object, world: &World<'w>) -> Option
         .into_iter()
         .map(Object::reference)
         .find(|other| *other != cluster.reference())
-}
-
-fn location(settings: &Value) -> Option<[&str; 2]> {
-    let location = ["/endpointURL", "/destinationPath"];
-    let location = location.map(|field| text(settings, field).trim_end_matches('/'));
-    (!location[1].is_empty()).then_some(location)
 }
 
 /// Whether an update makes a Cluster archive its WAL apart from its backups so far.

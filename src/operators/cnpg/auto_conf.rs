@@ -29,7 +29,7 @@ const SCRIPT_DIRECTORY: &str = "firebreak";
 const EXECUTABLE: u32 = 0o555;
 
 /// The major versions to look for if the Cluster does not report its own.
-const MAJOR_VERSIONS: std::ops::RangeInclusive<u64> = 12..=20;
+const MAJOR_VERSIONS: std::ops::RangeInclusive<u32> = 12..=20;
 
 /// The first is for the sidecar of the Barman Cloud plugin, which inherits the environment.
 const OTHER_DIRECTORIES: &str =
@@ -60,7 +60,7 @@ pub(super) fn without_alter_system(source: &Value) -> Value {
 
 /// Returns the directories in which images have PostgreSQL. A pod cannot extend its image's PATH.
 fn usual_path(source: &Value) -> String {
-    let reported = ClusterStatus::of(source).pg_data_image_info.major_version;
+    let reported = ClusterStatus::of_cluster(source).major_version;
     let majors = reported.map_or(MAJOR_VERSIONS, |major| major..=major);
     let mut directories: Vec<String> = majors
         .rev()

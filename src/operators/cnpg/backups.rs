@@ -2,23 +2,21 @@
 //! ObjectStores of plugins.
 
 use jiff::{SignedDuration, Timestamp};
-use serde_json::Value;
 
-use super::archive::{Archive, Store};
+use super::archive::{Archive, Store, other_writer};
 use super::first_backup::may_precede_archive;
+use super::resources::{Backup, ClusterSpec, ClusterStatus, ObjectStore, RecoveryWindow};
 use crate::base::address::without_credentials;
 use crate::base::object::Object;
 use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::backups::records::OperationSchema;
 use crate::model::inventory::cache::kinds::VOLUME_SNAPSHOT;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{
-    condition, count, is_set, is_true, list, text, timestamp,
-};
 use crate::model::inventory::{
     BackupFacts, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint, UNDELETED_FROM,
 };
 use crate::operators::cnpg::{CNPG_BACKUP, OBJECT_STORE};
+use crate::operators::typed::Typed;
 
 pub(super) const BACKUPS: OperationSchema = OperationSchema {
     kind: CNPG_BACKUP,
@@ -33,34 +31,29 @@ pub(super) const ARCHIVING: &str = "ContinuousArchiving";
 
 pub(super) const ARCHIVE_FAILS: &str = "WAL archiving is failing";
 
-pub(super) const SNAPSHOT: &str = "volumeSnapshot";
-
-/// Pointer to the in-tree object store for backups and WAL, which needs no plugin.
-pub(super) const IN_TREE: &str = "/spec/backup/barmanObjectStore";
-
 /// Difference between the times that a Backup and its Cluster report for the same backup.
 const STATUS_TOLERANCE: SignedDuration = SignedDuration::from_secs(1);
 
-/// Pointer to the last backup in a recovery window of an ObjectStore.
-const LAST_IN_STORE: &str = "/lastSuccessfulBackupTime";
-
-/// Whether WAL archiving is configured.
-fn archives_wal(evidence: &Evidence<'_>) -> bool {
-    let resource = evidence.value();
-    let plugins = list(resource, "/spec/plugins").iter();
-    let mut archivers = plugins.filter(|it| enabled(it) && is_true(it, "/isWALArchiver"));
-    let configured = archivers.next().is_some() || is_set(resource, IN_TREE);
-    configured && !skips_wal(evidence)
+/// A Cluster, read once.
+pub(super) struct Cluster<'e> {
+    pub(super) spec: ClusterSpec<'e>,
+    pub(super) status: ClusterStatus<'e>,
+    archives: Vec<Archive<'e>>,
+    /// Whether WAL goes to an archive. The operator also gives it to a plugin without `isWALArchiver`.
+    has_wal: bool,
 }
 
-fn skips_wal(evidence: &Evidence<'_>) -> bool {
-    evidence.annotation("cnpg.io/skipWalArchiving") == "enabled"
-}
+impl<'e> Cluster<'e> {
+    fn of(evidence: &Evidence<'e>) -> Self {
+        let spec = ClusterSpec::of_cluster(evidence.value());
+        let archives =
+            evidence.resource.map(|cluster| Archive::in_spec(&spec, cluster)).unwrap_or_default();
 
-/// Whether WAL goes to an archive. The operator also gives it to a plugin without `isWALArchiver`.
-fn has_wal(evidence: &Evidence<'_>) -> bool {
-    let has_archive = |cluster| !Archive::all_of(cluster).is_empty();
-    archives_wal(evidence) || evidence.resource.is_some_and(has_archive) && !skips_wal(evidence)
+        let has_archive =
+            !archives.is_empty() || spec.enabled_plugins().any(|plugin| plugin.archives_wal);
+        let has_wal = has_archive && evidence.annotation("cnpg.io/skipWalArchiving") != "enabled";
+        Self { spec, status: ClusterStatus::of_cluster(evidence.value()), archives, has_wal }
+    }
 }
 
 fn snapshot_source(evidence: &Evidence<'_>, backup: &Object) -> BackupSource {
@@ -79,46 +72,41 @@ fn snapshot_names(evidence: &Evidence<'_>) -> Vec<String> {
     snapshots.iter().map(|snapshot| snapshot.reference().name.clone()).collect()
 }
 
-pub(super) fn method(backup: &Object) -> &str {
-    let methods = ["/status/method", "/spec/method"].map(|field| text(backup.value(), field));
-    methods.into_iter().find(|method| !method.is_empty()).unwrap_or_default()
-}
-
-/// Whether a plugin is enabled, which is the default.
-pub(super) fn enabled(plugin: &Value) -> bool {
-    plugin.pointer("/enabled") != Some(&Value::Bool(false))
-}
-
 pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
-    let archives = evidence.resource.map(Archive::all_of).unwrap_or_default();
+    let cluster = Cluster::of(evidence);
     let mut facts = BackupFacts {
-        schedules: super::schedules::schedules(evidence),
+        schedules: super::schedules::schedules(evidence, &cluster.spec),
         running: BACKUPS.running(evidence),
-        major_version: count(evidence.value(), "/status/pgDataImageInfo/majorVersion"),
-        log: log_archive(evidence),
-        log_store: archives.first().map(|archive| archive.backup_store(evidence.world)),
+        major_version: cluster.status.major_version,
+        log: log_archive(&cluster),
+        log_store: cluster.archives.first().map(|archive| archive.backup_store(evidence.world)),
         snapshots: snapshot_names(evidence),
         ..evidence.backup_facts(&[])
     };
+
     for backup in BACKUPS.succeeded(evidence) {
-        add_backup(evidence, &archives, backup, &mut facts);
+        add_backup(evidence, &cluster, backup, &mut facts);
     }
-    let first_recoverable = archives
-        .iter()
-        .filter(|_| has_wal(evidence))
-        .filter_map(|archive| add_reported(evidence, archive, &mut facts))
-        .min();
+
+    let mut first_recoverable = None;
+    if cluster.has_wal {
+        let archives = cluster.archives.iter();
+        first_recoverable = archives
+            .filter_map(|archive| add_reported(evidence, &cluster, archive, &mut facts))
+            .min();
+    }
+
     // Retention removes backups from the store, so its report overrides the Backup objects.
     facts.earliest = first_recoverable.or_else(|| facts.oldest_base(None));
-    add_lack_of_archive(evidence, first_recoverable, &mut facts);
+    add_lack_of_archive(evidence, &cluster, first_recoverable, &mut facts);
     facts
 }
 
-fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
-    if !has_wal(evidence) {
+fn log_archive(cluster: &Cluster<'_>) -> LogArchive {
+    if !cluster.has_wal {
         return LogArchive::Off;
     }
-    match condition(evidence.value(), ARCHIVING) {
+    match cluster.status.conditions.status(ARCHIVING) {
         Some("False") => LogArchive::broken(ARCHIVE_FAILS),
         Some("True") => LogArchive::Working,
         Some(_) => LogArchive::unknown("its ContinuousArchiving condition is not True"),
@@ -128,24 +116,27 @@ fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
 
 fn add_backup<'e>(
     evidence: &Evidence<'e>,
-    archives: &[Archive<'e>],
-    backup: &'e Object,
+    cluster: &Cluster<'e>,
+    object: &'e Object,
     facts: &mut BackupFacts,
 ) {
-    let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator) else {
+    let Some(point) = facts.add(BACKUPS.completed(object), BackupSource::Operator) else {
         return;
     };
-    point.object = Some(backup.reference().name.clone());
-    point.major_version = count(backup.value(), "/status/majorVersion");
-    if method(backup) == SNAPSHOT {
-        point.source = snapshot_source(evidence, backup);
+
+    let backup = Backup::of(object.value());
+    point.object = Some(object.reference().name.clone());
+    point.major_version = backup.major_version;
+
+    if backup.is_snapshot() {
+        point.source = snapshot_source(evidence, object);
     } else if evidence.resource.is_some() {
         point.log_use = LogUse::Required;
-        match store_of(evidence, archives, backup) {
+        match store_of(evidence, cluster, &backup) {
             Ok(store) => point.store = store,
             Err(lack) => {
-                let path = backup.value()["status"]["destinationPath"].as_str();
-                point.destination = path.map(without_credentials);
+                let path = backup.store.path;
+                point.destination = (!path.is_empty()).then(|| without_credentials(path));
                 point.lack = Some(lack);
             }
         }
@@ -156,19 +147,22 @@ fn add_backup<'e>(
 /// does not, but the plugin reports the range of the backups of each server.
 fn store_of<'e>(
     evidence: &Evidence<'e>,
-    archives: &[Archive<'e>],
-    backup: &'e Object,
+    cluster: &Cluster<'e>,
+    backup: &Backup<'e>,
 ) -> Result<BackupStore, Lack> {
-    let status = &backup.value()["status"];
-    if !has_wal(evidence) {
+    if !cluster.has_wal {
         return Err(Lack::Log);
     }
-    if is_set(status, "/destinationPath") {
-        let own = Archive::inline(status, evidence.name);
-        let is_present = own.is_among(archives, evidence.world);
-        return is_present.then(|| own.backup_store(evidence.world)).ok_or(Lack::PresentArchive);
+    if !backup.store.path.is_empty() {
+        let archive = Archive::inline(&backup.store, evidence.name);
+        let is_present = archive.is_among(&cluster.archives, evidence.world);
+        return is_present
+            .then(|| archive.backup_store(evidence.world))
+            .ok_or(Lack::PresentArchive);
     }
-    let Some(archive @ Archive { store: Store::Object(namespace, name), .. }) = archives.first()
+
+    let Some(archive @ Archive { store: Store::Object(namespace, name), .. }) =
+        cluster.archives.first()
     else {
         return Ok(BackupStore::Unnamed);
     };
@@ -176,39 +170,45 @@ fn store_of<'e>(
         let lack = Lack::Store(format!("ObjectStore {name}"));
         return if evidence.is_recorded() { Err(lack) } else { Ok(BackupStore::Unknown) };
     };
-    let windows = &store.value()["status"]["serverRecoveryWindow"];
+
+    let windows = ObjectStore::of(store.value()).windows;
+    let is_listed = windows.get(archive.server).is_some_and(|window| window.last_backup.is_some());
     let is_unchanged = |object: &Object| object.generation() == Some(1);
-    if is_set(&windows[archive.server], LAST_IN_STORE)
-        || is_unchanged(store) && evidence.resource.is_some_and(is_unchanged)
-    {
-        Ok(archive.backup_store(evidence.world))
-    } else if windows.as_object().into_iter().flatten().any(|(server, window)| {
-        timestamp(window, LAST_IN_STORE).is_some_and(|last| {
-            server == evidence.name || Some(last) == timestamp(status, "/stoppedAt")
-        })
-    }) {
-        Err(Lack::PresentArchive)
-    } else {
-        Err(Lack::Confirmation(
-            "is not confirmed yet, because the status of its ObjectStore does not list it",
-        ))
+    if is_listed || (is_unchanged(store) && evidence.resource.is_some_and(is_unchanged)) {
+        return Ok(archive.backup_store(evidence.world));
     }
+
+    let is_under_other_name = windows.iter().any(|(server, window)| {
+        window.last_backup.is_some()
+            && (*server == evidence.name || window.last_backup == backup.stopped_at)
+    });
+    if is_under_other_name {
+        return Err(Lack::PresentArchive);
+    }
+    Err(Lack::Confirmation(
+        "is not confirmed yet, because the status of its ObjectStore does not list it",
+    ))
 }
 
 /// Adds the last backup that the status of an archive reports, unless a Backup describes it already.
 /// Returns the first recoverability point.
 fn add_reported<'e>(
     evidence: &Evidence<'e>,
+    cluster: &Cluster<'e>,
     archive: &Archive<'e>,
     facts: &mut BackupFacts,
 ) -> Option<Timestamp> {
-    let (status, last) = match archive.store {
+    let window = match archive.store {
         Store::Object(namespace, name) => {
             let store = evidence.world.find(OBJECT_STORE, namespace, name)?;
-            (&store.value()["status"]["serverRecoveryWindow"][archive.server], LAST_IN_STORE)
+            ObjectStore::of(store.value()).windows.remove(archive.server).unwrap_or_default()
         }
-        Store::Inline(_) => (&evidence.value()["status"], "/lastSuccessfulBackup"),
+        Store::Inline(_) => {
+            let ClusterStatus { first_recoverable, last_backup, .. } = cluster.status;
+            RecoveryWindow { first_recoverable, last_backup }
+        }
     };
+
     // The status describes the former archive, or major version, until the next backup.
     let is_inline = matches!(archive.store, Store::Inline(_));
     let former = facts
@@ -224,13 +224,13 @@ fn add_reported<'e>(
         Some(*time) >= evidence.data_since()
             && former.is_none_or(|former| time.duration_since(former) > STATUS_TOLERANCE)
     };
-    let first = timestamp(status, "/firstRecoverabilityPoint").filter(is_present);
+    let first = window.first_recoverable.filter(is_present);
     let is_described = |time: &Timestamp| {
         facts.points.iter().any(|point| {
             point.time.duration_since(*time).abs() <= STATUS_TOLERANCE && point.lack.is_none()
         })
     };
-    let last = timestamp(status, last).or_else(|| recorded_by_undelete(evidence));
+    let last = window.last_backup.or_else(|| recorded_by_undelete(evidence));
     if let Some(time) = last.filter(|time| is_present(time) && !is_described(time)) {
         let name = "the last backup in its archive".to_owned();
         facts.points.push(RestorePoint {
@@ -256,19 +256,24 @@ fn recorded_by_undelete(evidence: &Evidence<'_>) -> Option<Timestamp> {
 /// Records what the archive lacks for all backups that need it.
 fn add_lack_of_archive(
     evidence: &Evidence<'_>,
+    cluster: &Cluster<'_>,
     first_recoverable: Option<Timestamp>,
     facts: &mut BackupFacts,
 ) {
+    if !cluster.has_wal || facts.points.is_empty() {
+        return;
+    }
+
     let needs_archive =
         |point: &RestorePoint| point.log_use == LogUse::Required && point.lack.is_none();
-    let cluster = evidence.resource.filter(|_| has_wal(evidence) && !facts.points.is_empty());
-    let other = cluster.and_then(|cluster| super::archive::other_writer(cluster, evidence.world));
+    let other = evidence.resource.and_then(|resource| other_writer(resource, evidence.world));
     let newest =
         facts.points.iter().filter(|point| needs_archive(point)).map(|point| point.time).max();
     let lack = if let Some(other) = other {
         facts.log = LogArchive::Broken(format!("{other} writes its WAL to the same archive"));
         Lack::OwnArchive(other.to_string())
-    } else if newest.and_then(|newest| may_precede_archive(evidence, newest, first_recoverable))
+    } else if newest
+        .and_then(|newest| may_precede_archive(evidence, cluster, newest, first_recoverable))
         == Some(true)
     {
         Lack::FirstSegment

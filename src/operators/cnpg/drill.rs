@@ -4,11 +4,12 @@
 use serde_json::{Value, json};
 
 use super::auto_conf::without_alter_system;
-use super::resources::{Backup, ClusterStatus};
+use super::resources::{Backup, ClusterSpec, ClusterStatus};
 use crate::api::experiment::restore::RestoreMethod;
+use crate::operators::typed::Typed;
 use crate::recover::Drill;
 use crate::recover::checks::POSTGRES_TABLES;
-use crate::recover::fields::{condition, items, merged, pick, with_access_mode};
+use crate::recover::fields::{items, merged, pick, with_access_mode};
 use crate::recover::progress::{Instance, Progress, failure, reported};
 use crate::recover::reason::{Ending, UNSUPPORTED};
 use crate::recover::{Blueprint, Kind, Restore, postgres};
@@ -101,7 +102,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
 fn restored_spec(restore: &Restore<'_>) -> Result<Value, Ending> {
     let source = &restore.source.resource["spec"];
     super::recovery::restored_spec(source, restore.source.name).ok_or_else(|| {
-        if source["backup"]["volumeSnapshot"].is_object() {
+        if ClusterSpec::of(source).snapshots.is_some() {
             Ending::new(
                 UNSUPPORTED,
                 "only backups in an object store can be restored; set native.restore.job",
@@ -116,7 +117,7 @@ fn restored_spec(restore: &Restore<'_>) -> Result<Value, Ending> {
 /// operator would otherwise give the application user a new password.
 fn recovery(restore: &Restore<'_>, source: &Value) -> Value {
     // The operator creates no application Secret for a replica cluster.
-    let is_replica = source["replica"]["enabled"] == true;
+    let is_replica = ClusterSpec::of(source).is_replica;
     let secret = (!is_replica).then(|| json!({"name": format!("{}-app", restore.source.name)}));
     merged(merged(json!({}), &json!({"secret": secret})), &source["bootstrap"]["recovery"])
 }
@@ -127,7 +128,7 @@ pub(super) fn with_target(restore: &Restore<'_>, spec: Value) -> Result<Value, E
         let completed =
             Backup::completed(&restore.source.surroundings.backups, restore.source.name);
         let backup = restore.named_backup(name, completed)?;
-        json!({"backupID": backup.status.backup_id, "targetImmediate": true})
+        json!({"backupID": backup.id, "targetImmediate": true})
     } else {
         json!(restore.postgres_target_time().map(|time| json!({"targetTime": time})))
     };
@@ -138,7 +139,7 @@ pub(super) fn with_target(restore: &Restore<'_>, spec: Value) -> Result<Value, E
         changes["bootstrap"]["recovery"]["backup"] = json!({"name": base.object});
         changes["bootstrap"]["recovery"]["source"] = Value::Null;
     }
-    if let Some(image) = ClusterStatus::of(restore.source.resource).image_of_data() {
+    if let Some(image) = ClusterStatus::of_cluster(restore.source.resource).image_of_data() {
         changes["imageName"] = image.into();
         changes["imageCatalogRef"] = Value::Null;
     }
@@ -172,9 +173,9 @@ fn storage(restore: &Restore<'_>, source: &Value) -> Option<(Value, Value)> {
 }
 
 fn progress(instance: &Instance, cluster: &Value) -> Progress {
-    let status = ClusterStatus::of(cluster);
+    let status = ClusterStatus::of_cluster(cluster);
     let phase = format!("{} {}", status.phase, status.phase_reason);
-    if condition(cluster, "Ready")["status"] == "True" {
+    if status.conditions.holding("Ready").is_some() {
         instance.ready_server(("cnpg.io/podRole", "instance"), None)
     } else if phase.contains("unrecoverable") {
         failure(&phase)

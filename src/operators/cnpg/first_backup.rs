@@ -6,12 +6,13 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::backups::{BACKUPS, SNAPSHOT, method};
-use super::resources::{BackupStatus, ClusterStatus};
+use super::backups::{BACKUPS, Cluster};
+use super::resources::Backup;
 use crate::base::object::Object;
 use crate::model::inventory::cache::kinds::RESTORE_TEST;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{count, text, timestamp};
+use crate::model::inventory::objects::lenient::timestamp;
+use crate::operators::typed::Typed;
 
 /// A first Backup that is created this soon after its Cluster was applied together with it.
 const SAME_APPLY: SignedDuration = SignedDuration::from_secs(30);
@@ -20,27 +21,30 @@ const SAME_APPLY: SignedDuration = SignedDuration::from_secs(30);
 /// Returns `None` if the records are too incomplete to suspect it.
 pub(super) fn may_precede_archive(
     evidence: &Evidence<'_>,
+    cluster: &Cluster<'_>,
     newest: Timestamp,
     first_recoverable: Option<Timestamp>,
 ) -> Option<bool> {
-    let cluster = evidence.resource?;
     let created = |backup: &Object| timestamp(backup.value(), "/metadata/creationTimestamp");
-    let backups: Vec<&Object> = BACKUPS
+    let backups: Vec<(Option<Timestamp>, Backup<'_>)> = BACKUPS
         .succeeded(evidence)
-        .filter(|backup| method(backup) != SNAPSHOT && created(backup) >= evidence.created())
+        .map(|object| (created(object), Backup::of(object.value())))
+        .filter(|(created, backup)| !backup.is_snapshot() && *created >= evidence.created())
         .collect();
-    let last =
-        backups.iter().find(|backup| BACKUPS.completed(backup).finished_at == Some(newest))?;
-    let first = backups.iter().filter_map(|backup| created(backup)).min()?;
-    let may_be_added =
-        cluster.generation() > Some(1) && first.duration_since(evidence.created()?) > SAME_APPLY;
-    let start = first_segment(last)?;
+    let (_, last) = backups.iter().find(|(_, backup)| backup.stopped_at == Some(newest))?;
+
+    let first = backups.iter().filter_map(|(created, _)| *created).min()?;
+    let may_be_added = evidence.resource?.generation() > Some(1)
+        && first.duration_since(evidence.created()?) > SAME_APPLY;
+
     // A later restartpoint than that of another backup was reached after archiving began.
-    let is_covered = backups.iter().any(|other| {
+    let start = first_segment(last)?;
+    let is_covered = backups.iter().any(|(_, other)| {
         first_segment(other).is_some_and(|segment| {
-            segment < start || segment == start && !is_from_standby(other, cluster)
+            segment < start || (segment == start && !is_from_standby(other, cluster))
         })
     });
+
     let has_earlier_backup = first_recoverable.is_some_and(|point| point < first);
     Some(
         may_be_added && !is_covered && !has_earlier_backup && !was_restored_since(evidence, newest),
@@ -48,22 +52,17 @@ pub(super) fn may_precede_archive(
 }
 
 /// Returns the name of the first WAL segment that a backup needs, without its timeline.
-fn first_segment(backup: &Object) -> Option<String> {
-    BackupStatus::of(backup).begin_wal.get(8..).map(str::to_owned)
+fn first_segment<'b>(backup: &Backup<'b>) -> Option<&'b str> {
+    backup.begin_wal.get(8..)
 }
 
-fn is_from_standby(backup: &Object, cluster: &Object) -> bool {
-    let targets =
-        [text(backup.value(), "/spec/target"), text(cluster.value(), "/spec/backup/target")];
-    let (taken, status) = (BackupStatus::of(backup), ClusterStatus::of(cluster.value()));
-    let pod = taken.instance.pod_name;
+fn is_from_standby(backup: &Backup<'_>, cluster: &Cluster<'_>) -> bool {
+    let Cluster { spec, status, .. } = cluster;
+    let target = if backup.target.is_empty() { spec.backup_target } else { backup.target };
     let was_primary =
-        pod == status.current_primary && status.current_primary_timestamp <= taken.started_at;
+        backup.member == status.current_primary && status.promoted_at <= backup.started_at;
 
-    targets.into_iter().find(|target| !target.is_empty()) != Some("primary")
-        && count(cluster.value(), "/spec/instances") > Some(1)
-        && !pod.is_empty()
-        && !was_primary
+    target != "primary" && spec.instances > 1 && !backup.member.is_empty() && !was_primary
 }
 
 fn was_restored_since(evidence: &Evidence<'_>, finished: Timestamp) -> bool {

@@ -22,7 +22,6 @@ mod replacement;
 mod auto_conf;
 mod vitals;
 
-use super::{Promotion, Standby};
 use serde_json::{Value, json};
 
 use super::{
@@ -30,6 +29,7 @@ use super::{
     DefaultLogin, FactSources, LogicalDatabase, LoginNames, PodHints, ProxyLabels, Settings,
     SmartShutdown, SpreadSetting, SqlDefaults, has_hard_rule, kinds, name_in,
 };
+use super::{Promotion, Standby};
 use crate::base::advice::{ANY_DATABASE, Advice, advice, command};
 use crate::base::object::Object;
 
@@ -50,6 +50,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields: resources::typed_fields,
     app_names: &["cloudnative-pg"],
     chart: Some("cloudnative-pg"),
     resource_chart: Some(("cluster", "postgresql")),

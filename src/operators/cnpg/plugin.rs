@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use super::OBJECT_STORE;
+use super::resources::ClusterSpec;
 use crate::base::advice::Advice;
 use crate::base::object::Object;
-use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::{Group, World};
 use crate::operators::BackupPlugin;
 
@@ -24,17 +24,16 @@ pub(super) const PLUGIN: BackupPlugin = BackupPlugin {
 };
 
 fn store_of(cluster: &Object) -> Option<&str> {
-    let plugins = list(cluster.value(), "/spec/plugins");
-    plugins.iter().find_map(|plugin| plugin["parameters"]["barmanObjectName"].as_str())
+    let plugins = ClusterSpec::of_cluster(cluster.value()).plugins;
+    plugins.iter().map(|plugin| plugin.store).find(|store| !store.is_empty())
 }
 
 /// Returns the ObjectStores that the enabled plugins of a Cluster name.
 pub(super) fn stores(world: &World<'_>, group: &Group, cluster: &Object) -> Vec<Arc<Object>> {
     let stores = world.shared_objects(OBJECT_STORE, &group.namespace);
-    list(cluster.value(), "/spec/plugins")
-        .iter()
-        .filter(|plugin| plugin["enabled"] != false)
-        .filter_map(|plugin| stores?.get(text(plugin, "/parameters/barmanObjectName")))
+    ClusterSpec::of_cluster(cluster.value())
+        .enabled_plugins()
+        .filter_map(|plugin| stores?.get(plugin.store))
         .cloned()
         .collect()
 }

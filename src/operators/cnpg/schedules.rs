@@ -1,43 +1,44 @@
 //! The ScheduledBackups of a CloudNativePG Cluster.
 
-use serde_json::Value;
-
-use super::backups::enabled;
+use super::resources::{ClusterSpec, ScheduledBackup};
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::kind_and_name;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{is_true, list, text};
 use crate::model::inventory::{BackupSchedule, World, missing_snapshot_class};
 use crate::operators::cnpg::CNPG_SCHEDULE;
+use crate::operators::typed::Typed;
 
-pub(super) fn schedules(evidence: &Evidence<'_>) -> Vec<BackupSchedule> {
-    let read = |schedule: &Object| {
-        let spec = &schedule.value()["spec"];
-        let mismatch =
-            evidence.resource.and_then(|cluster| mismatch(spec, cluster.value(), evidence.world));
-        BackupSchedule::new(&to_standard_cron(text(spec, "/schedule")), "")
-            .paused_if(is_true(spec, "/suspend"))
-            .with_mismatch(mismatch.map(|phrase| format!("{} {phrase}", kind_and_name(schedule))))
+pub(super) fn schedules(evidence: &Evidence<'_>, cluster: &ClusterSpec<'_>) -> Vec<BackupSchedule> {
+    let read = |object: &Object| {
+        let schedule = ScheduledBackup::of(object.value());
+        let mismatch = evidence.resource.and_then(|_| mismatch(&schedule, cluster, evidence.world));
+        BackupSchedule::new(&to_standard_cron(schedule.schedule), "")
+            .paused_if(schedule.is_suspended)
+            .with_mismatch(mismatch.map(|phrase| format!("{} {phrase}", kind_and_name(object))))
     };
     evidence.referencing(CNPG_SCHEDULE, "/spec/cluster/name").map(read).collect()
 }
 
 /// Says what the method of a schedule needs and does not have.
-fn mismatch(spec: &Value, cluster: &Value, world: &World<'_>) -> Option<String> {
-    let method = spec["method"].as_str().unwrap_or("barmanObjectStore");
-    if method != "plugin" {
-        let settings = &cluster["spec"]["backup"][method];
-        if settings.is_null() {
-            return Some(format!("has the method {method}, which the Cluster does not configure"));
+fn mismatch(
+    schedule: &ScheduledBackup<'_>,
+    cluster: &ClusterSpec<'_>,
+    world: &World<'_>,
+) -> Option<String> {
+    match (schedule.method.unwrap_or("barmanObjectStore"), &cluster.snapshots) {
+        ("plugin", _) => match schedule.plugin {
+            "" => Some("has the method plugin, and no `pluginConfiguration.name`".to_owned()),
+            name if cluster.enabled_plugins().any(|plugin| plugin.name == name) => None,
+            name => Some(format!("names the plugin {name}, which the Cluster does not use")),
+        },
+        ("barmanObjectStore", _) if cluster.in_tree_store.is_some() => None,
+        ("volumeSnapshot", Some(classes)) => {
+            let mut names = [classes.of_data, classes.of_wal].into_iter();
+            names.find_map(|name| missing_snapshot_class(name, world))
         }
-        let mut classes = ["/className", "/walClassName"].into_iter();
-        return classes.find_map(|field| missing_snapshot_class(text(settings, field), world));
-    }
-    let mut plugins = list(cluster, "/spec/plugins").iter().filter(|plugin| enabled(plugin));
-    match text(spec, "/pluginConfiguration/name") {
-        "" => Some("has the method plugin, and no `pluginConfiguration.name`".to_owned()),
-        name if plugins.any(|plugin| plugin["name"] == name) => None,
-        name => Some(format!("names the plugin {name}, which the Cluster does not use")),
+        (method, _) => {
+            Some(format!("has the method {method}, which the Cluster does not configure"))
+        }
     }
 }
 

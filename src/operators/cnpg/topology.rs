@@ -3,7 +3,8 @@
 use serde_json::Value;
 
 use super::archive::Archive;
-use super::restores::{external_archive, external_cluster};
+use super::resources::ClusterSpec;
+use super::restores::external_archive;
 use crate::model::inventory::database::Evidence;
 use crate::model::inventory::database::topology::{ArchiveKey, ExternalCluster, Topology};
 use crate::model::inventory::objects::lenient::text;
@@ -23,7 +24,8 @@ pub(super) fn of<'e>(evidence: &Evidence<'e>) -> Option<Topology> {
     let source = text(settings, "/source");
     let is_replica =
         settings["enabled"].as_bool().unwrap_or(!primary.is_empty() && primary != name);
-    let external = external_cluster(resource, source).unwrap_or(&Value::Null);
+    let spec = ClusterSpec::of_cluster(resource.value());
+    let external = spec.external_cluster(source).map_or(&Value::Null, |external| external.settings);
     Some(Topology {
         name: name.to_owned(),
         primary: primary.to_owned(),

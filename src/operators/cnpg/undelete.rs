@@ -2,9 +2,11 @@
 
 use serde_json::{Value, json};
 
-use super::recovery::{archive_of, server_name, with_new_archive};
+use super::recovery::{ArchiveSettings, server_name, with_new_archive};
+use super::resources::{ClusterSpec, ClusterStatus, ScheduledBackup};
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
+use crate::operators::typed::Typed;
 use crate::operators::{CompanionKinds, Restart, StartRule, Undelete};
 use crate::recover::fields::pick;
 
@@ -24,7 +26,7 @@ pub(super) const UNDELETE: Undelete = Undelete {
     primary_labels: &[("cnpg.io/instanceRole", "primary"), ("role", "primary")],
     prepare,
     primary_first: None,
-    is_ready: |status| status["readyInstances"].as_u64() > Some(0),
+    is_ready: |status| ClusterStatus::of(status).ready_instances > 0,
     restored_spec: with_new_archive,
     records_settings: false,
     backup_directory: |cluster| Some(server_name(cluster)),
@@ -38,8 +40,9 @@ pub(super) const RESTART: Restart = Restart {
 };
 
 fn settled_primary(cluster: &Object) -> Option<&str> {
-    let status = &cluster.value()["status"];
-    status["currentPrimary"].as_str().filter(|name| status["targetPrimary"] == *name)
+    let ClusterStatus { current_primary, target_primary, .. } =
+        ClusterStatus::of_cluster(cluster.value());
+    (!current_primary.is_empty() && current_primary == target_primary).then_some(current_primary)
 }
 
 fn claim_metadata(cluster: &str, claim: &str, member: &str) -> Option<Value> {
@@ -61,14 +64,13 @@ fn prepare(kind: &str, _: bool) -> Option<Value> {
 }
 
 fn generated_logins(cluster: &Object) -> Vec<Need> {
-    let spec = &cluster.value()["spec"];
-    let mut methods = spec["bootstrap"].as_object().into_iter().flatten();
+    let spec = ClusterSpec::of_cluster(cluster.value());
 
     let mut users = Vec::new();
-    if methods.all(|(_, method)| method["secret"].is_null()) {
+    if spec.bootstrap.values().all(|method| method.secret.is_none()) {
         users.push("app");
     }
-    if spec["enableSuperuserAccess"] == true && spec["superuserSecret"].is_null() {
+    if spec.has_superuser && spec.superuser_secret.is_none() {
         users.push("superuser");
     }
 
@@ -79,9 +81,8 @@ fn generated_logins(cluster: &Object) -> Vec<Need> {
 
 /// A schedule that has outlived the database would leave the new archive without a base until its next run.
 fn first_backup(schedule: &Object, uid: &str) -> Option<Value> {
-    if !schedule.value()["status"]["lastCheckTime"].is_string() {
-        return None;
-    }
+    ScheduledBackup::of(schedule.value()).last_check?;
+
     let reference = schedule.reference();
     Some(json!({
         "apiVersion": schedule.value()["apiVersion"], "kind": "Backup",
@@ -92,12 +93,12 @@ fn first_backup(schedule: &Object, uid: &str) -> Option<Value> {
 
 fn single_backup(cluster: &Object, uid: &str) -> Option<Value> {
     let reference = cluster.reference();
-    let (pointer, _) = archive_of(&cluster.value()["spec"])?;
+    let archive = ArchiveSettings::of(&ClusterSpec::of_cluster(cluster.value()))?;
 
     let mut spec = json!({"cluster": {"name": reference.name}, "method": "barmanObjectStore"});
-    if let Some(plugin) = pointer.strip_suffix("/parameters") {
+    if let Some(plugin) = archive.plugin {
         spec["method"] = "plugin".into();
-        spec["pluginConfiguration"] = pick(cluster.value()["spec"].pointer(plugin)?, &["name"]);
+        spec["pluginConfiguration"] = json!({"name": plugin});
     }
 
     let name = format!("{}-after-{uid:.8}", reference.name);

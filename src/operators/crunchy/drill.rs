@@ -6,12 +6,12 @@ use serde_json::{Value, json};
 
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::Object;
-use crate::operators::pgbackrest::status::Status;
+use crate::operators::pgbackrest::resources::{Cluster, Repository};
 use crate::recover::Drill;
 use crate::recover::checks::POSTGRES_TABLES;
-use crate::recover::fields::{condition, items, merged, pick};
+use crate::recover::fields::{items, merged, pick};
 use crate::recover::new_database::Replacement;
-use crate::recover::progress::{Instance, Progress, failure, text};
+use crate::recover::progress::{Instance, Progress, failure};
 use crate::recover::reason::Ending;
 use crate::recover::{Blueprint, Kind, Restore, postgres};
 
@@ -66,21 +66,19 @@ const COPIED: [&str; 8] = [
     "supplementalGroups",
 ];
 
-fn is_bucket(repo: &Value) -> bool {
-    ["azure", "gcs", "s3"].iter().any(|provider| repo[provider].is_object())
-}
-
 /// Returns the repository to restore from.
-fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<&Value> {
-    let status = Status::of(cluster);
-    let repos =
-        || items(&cluster["spec"]["backups"]["pgbackrest"]["repos"]).filter(|repo| is_usable(repo));
-    let find = |name: &str| repos().find(|repo| repo["name"] == name);
+fn newest_repo<'c, 'v>(
+    cluster: &'c Cluster<'v>,
+    is_usable: fn(&Repository<'v>) -> bool,
+) -> Option<&'c Repository<'v>> {
+    let Cluster { spec, status } = cluster;
+    let repos = || spec.repos.iter().filter(|repo| is_usable(repo));
+    let find = |name: &str| repos().find(|repo| repo.name == name);
 
     let of_latest = status
         .backups()
         .filter(|(_, backup)| backup.has_succeeded())
-        .filter_map(|(_, backup)| Some((find(&backup.repo)?, backup.completion_time)))
+        .filter_map(|(_, backup)| Some((find(backup.repo)?, backup.completion_time)))
         .max_by_key(|(_, completed)| *completed);
     if let Some((repo, _)) = of_latest {
         return Some(repo);
@@ -92,32 +90,32 @@ fn newest_repo(cluster: &Value, is_usable: fn(&Value) -> bool) -> Option<&Value>
 
 /// Returns the `dataSource` that reads a bucket, with these settings for its Job. It needs nothing of the cluster that
 /// wrote there, so a drill proves the restore of a deleted one.
-fn from_bucket(spec: &Value, repo: &Value, job: &Value) -> Value {
+fn from_bucket(spec: &Value, repo: &Repository<'_>, job: &Value) -> Value {
     let settings = &spec["backups"]["pgbackrest"];
-    let name = repo["name"].as_str().unwrap_or_default();
     let mut global = settings["global"].as_object().cloned().unwrap_or_default();
-    global.retain(|option, _| !option.starts_with("repo") || option.starts_with(name));
-    let source = json!({"stanza": "db", "global": global, "configuration": settings["configuration"], "repo": pick(repo, &["azure", "gcs", "name", "s3"])});
+    global.retain(|option, _| !option.starts_with("repo") || option.starts_with(repo.name));
+
+    let repo = pick(repo.settings, &["azure", "gcs", "name", "s3"]);
+    let source = json!({"stanza": "db", "global": global, "configuration": settings["configuration"], "repo": repo});
     json!({"pgbackrest": merged(job.clone(), &source)})
 }
 
 /// Returns the spec that restores a deleted cluster from a bucket. Each bucket gets a new path that ends in `suffix`, so
 /// that the retention of new backups expires no old one.
 pub(super) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Option<Value> {
-    let cluster = json!({"spec": spec, "status": status});
-    let repo = newest_repo(&cluster, is_bucket).filter(|_| spec["standby"]["enabled"] != true)?;
-    let settings = &spec["backups"]["pgbackrest"];
-    let mut paths = json!({});
-    for name in items(&settings["repos"])
-        .filter(|repo| is_bucket(repo))
-        .filter_map(|repo| repo["name"].as_str())
-    {
-        let option = format!("{name}-path");
-        let old = settings["global"][&option]
-            .as_str()
-            .map_or_else(|| format!("/pgbackrest/{name}"), str::to_owned);
-        paths[option] = format!("/{}{suffix}", old.trim_matches('/')).into();
+    let cluster = Cluster::of_parts(spec, status);
+    if cluster.spec.is_standby {
+        return None;
     }
+    let repo = newest_repo(&cluster, Repository::is_bucket)?;
+
+    let mut paths = json!({});
+    for Repository { name, .. } in cluster.spec.repos.iter().filter(|repo| repo.is_bucket()) {
+        let default = format!("/pgbackrest/{name}");
+        let old = cluster.spec.option(name, "path").unwrap_or(&default);
+        paths[format!("{name}-path")] = format!("/{}{suffix}", old.trim_matches('/')).into();
+    }
+
     let mut restored = merged(
         spec.clone(),
         &json!({"shutdown": null, "backups": {"pgbackrest": {"global": paths, "restore": null}}}),
@@ -131,10 +129,10 @@ pub(super) fn restored_spec(spec: &Value, status: &Value, suffix: &str) -> Optio
 }
 
 fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
-    let cluster = restore.source.resource;
+    let cluster = Cluster::of(restore.source.resource);
     let name = restore.scratch.name();
-    let source = &cluster["spec"];
-    let Some(repo) = newest_repo(cluster, |_| true) else {
+    let source = &restore.source.resource["spec"];
+    let Some(repo) = newest_repo(&cluster, |_| true) else {
         return Err(restore.no_backup("it has no pgBackRest repository"));
     };
     let (instance, claims) = instance(restore, &source["instances"][0]);
@@ -145,10 +143,10 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let options =
         json!({"options": restore_options(restore, libraries.flat_map(postgres::libraries))});
     let job = merged(pick(&instance, &["resources", "tolerations"]), &options);
-    let data_source = if is_bucket(repo) {
+    let data_source = if repo.is_bucket() {
         from_bucket(source, repo, &job)
     } else {
-        json!({"postgresCluster": merged(job, &json!({"clusterName": restore.source.name, "repoName": repo["name"]}))})
+        json!({"postgresCluster": merged(job, &json!({"clusterName": restore.source.name, "repoName": repo.name}))})
     };
     let overrides = overrides.map(postgres::parameters);
     let of_scratch = json!({
@@ -277,11 +275,13 @@ fn nudge(object: &Object, elapsed: Duration) -> Option<Value> {
 }
 
 fn progress(instance: &Instance, cluster: &Value) -> Progress {
-    let restored = condition(cluster, "PostgresDataInitialized");
-    if restored["status"] == "True" {
+    let conditions = Cluster::of(cluster).status.conditions;
+    let restored = conditions.get("PostgresDataInitialized").cloned().unwrap_or_default();
+
+    if restored.status == "True" {
         instance.ready_server((ROLE_LABEL, "master"), None)
-    } else if restored["reason"] == "PGBackRestRestoreFailed" {
-        failure(&text(&restored["message"]))
+    } else if restored.reason == "PGBackRestRestoreFailed" {
+        failure(restored.message)
     } else {
         Progress::Waiting("pgBackRest has not restored the data".to_owned())
     }

@@ -2,7 +2,7 @@
 
 use crate::base::object::Object;
 use crate::operators::ManualBackup;
-use crate::operators::pgbackrest::status::Status;
+use crate::operators::pgbackrest::resources::Cluster;
 use crate::run::observed::BackupState;
 
 pub(super) const MANUAL_BACKUP: ManualBackup = ManualBackup {
@@ -13,7 +13,7 @@ pub(super) const MANUAL_BACKUP: ManualBackup = ManualBackup {
 };
 
 fn reported_state(database: &Object, name: &str) -> Option<BackupState> {
-    let backup = Status::of(database.value()).manual_backup.filter(|job| job.id == name)?;
+    let backup = Cluster::of(database.value()).status.manual_backup.filter(|job| job.id == name)?;
 
     if let Some(finished) = backup.completion_time
         && backup.has_succeeded()

@@ -8,8 +8,6 @@ pub(super) mod undelete;
 pub(super) mod pods;
 mod drill;
 
-use super::{Promotion, Standby, Vitals, WalSettings};
-use crate::base::advice::{Advice, advice, command};
 use serde_json::Value;
 
 use super::{
@@ -17,6 +15,9 @@ use super::{
     LoginNames, PodHints, ProxyLabels, Settings, SpreadSetting, SqlDefaults, kinds, name_in,
     pgbackrest,
 };
+use super::{Promotion, Standby, Vitals, WalSettings};
+use crate::base::advice::{Advice, advice, command};
+use crate::operators::TypedFields;
 
 const GROUP: &str = POSTGRES_CLUSTER.group();
 
@@ -93,6 +94,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields,
     app_names: &["pgo", "postgres-operator"],
     service_accounts: &["pgo", "postgres-operator-crunchydata"],
     kinds: KINDS,
@@ -149,4 +151,8 @@ fn login_names(cluster: &Value) -> LoginNames {
         secret: name_in(&user["secretName"]).or(generated),
         ..LoginNames::default()
     }
+}
+
+fn typed_fields() -> TypedFields {
+    vec![("PostgresCluster", pgbackrest::resources::Cluster::pointers())]
 }

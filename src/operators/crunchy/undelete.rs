@@ -5,6 +5,8 @@ use serde_json::{Value, json};
 use super::{drill, instance_sets};
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
+use crate::operators::pgbackrest::resources::{Cluster, Status};
+use crate::operators::typed::Typed;
 use crate::operators::{PrimaryFirst, Restart, StartRule, Undelete};
 use crate::recover::fields::{items, merged};
 
@@ -17,9 +19,7 @@ pub(super) const UNDELETE: Undelete = Undelete {
     primary_labels: &[],
     prepare,
     primary_first: Some(PrimaryFirst { field: "instances", only: primary_only }),
-    is_ready: |status| {
-        items(&status["instances"]).any(|set| set["readyReplicas"].as_u64() > Some(0))
-    },
+    is_ready: |status| Status::of(status).instance_sets.iter().any(|set| set.ready > 0),
     restored_spec: |cluster, spec, suffix| {
         drill::restored_spec(spec, &cluster.value()["status"], suffix)
     },
@@ -63,11 +63,11 @@ fn generated_logins(cluster: &Object) -> Vec<Need> {
     let name = &cluster.reference().name;
     let login =
         |user: &str| Need::secret(format!("{name}-pguser-{user}"), Purpose::ClientLogin, true);
-    let users = &cluster.value()["spec"]["users"];
-    if users.is_null() {
-        return vec![login(name)];
+
+    match Cluster::of(cluster.value()).spec.users {
+        Some(users) => users.iter().filter_map(|user| user.name).map(login).collect(),
+        None => vec![login(name)],
     }
-    items(users).filter_map(|user| user["name"].as_str()).map(login).collect()
 }
 
 fn after_restore(_: &Object) -> String {

@@ -85,6 +85,19 @@ pub(crate) struct DatabaseOperator {
     pub(crate) undelete: Option<Undelete>,
     pub(crate) settings: Settings,
     pub(crate) data: DataFacts,
+    pub(crate) typed_fields: fn() -> TypedFields,
+}
+
+/// The fields that an operator reads into structs, by the kind that has them.
+pub(crate) type TypedFields = Vec<(&'static str, Vec<TypedField>)>;
+
+/// A field of a resource that is read into a struct.
+#[derive(Debug, Clone, Default)]
+pub struct TypedField {
+    /// Its name in the struct. A struct that is used in several places gives several fields of one name.
+    pub name: Option<&'static str>,
+    /// A JSON pointer, with `*` for the entries of a list or a map.
+    pub pointer: String,
 }
 
 /// The fields from which the facts about a database are read, in words.
@@ -118,6 +131,7 @@ impl DatabaseOperator {
             cluster_scoped: &[],
             family,
             sources,
+            typed_fields: Vec::new,
             // Unknown means the worst case.
             needs_api_server: true,
             needs_grace_period: true,

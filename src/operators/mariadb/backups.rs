@@ -2,8 +2,8 @@
 //! determined from the objects that the backup created: Jobs, CronJobs and VolumeSnapshots.
 
 use jiff::Timestamp;
-use serde_json::Value;
 
+use super::resources::{Backup, Operation, Spec, Status};
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::{CompletedOperation, kind_and_name, latest};
 use crate::model::inventory::backups::restored_copy;
@@ -11,9 +11,7 @@ use crate::model::inventory::cache::kinds::{CRON_JOB, JOB, Kind, VOLUME_SNAPSHOT
 use crate::model::inventory::cache::lookup::key_of;
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{
-    condition, is_set, is_true, list, text, timestamp,
-};
+use crate::model::inventory::objects::lenient::{condition, is_set, is_true, list, timestamp};
 use crate::model::inventory::objects::workload::controller;
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, LogArchive, LogUse, Origin,
@@ -22,6 +20,7 @@ use crate::model::inventory::{
 use crate::operators::mariadb::{
     MARIADB, MARIADB_BACKUP, MARIADB_PHYSICAL_BACKUP, MARIADB_RECOVERY, MARIADB_RESTORE,
 };
+use crate::operators::typed::Typed;
 
 const PHYSICAL: Kind = MARIADB_PHYSICAL_BACKUP;
 const LOGICAL: Kind = MARIADB_BACKUP;
@@ -73,14 +72,17 @@ pub(super) fn facts(evidence: &Evidence<'_>) -> BackupFacts {
 }
 
 fn locate(point: &mut RestorePoint, backup: &Object, artifact: &Object, evidence: &Evidence<'_>) {
-    let storage = &backup.value()["spec"]["storage"];
-    point.store = BackupStore::of(storage);
+    let fields = Backup::of(backup.value());
+    point.store = BackupStore::of(fields.storage);
+
     // The operator gives a claim that it creates the name of the backup.
-    let created = storage["persistentVolumeClaim"].is_object().then_some(&*backup.reference().name);
-    let claim = storage["volume"]["persistentVolumeClaim"]["claimName"].as_str().or(created);
-    if let Some(claim) = claim.filter(|_| namespace(backup) == evidence.namespace) {
+    let created = fields.new_claim.map(|_| backup.reference().name.as_str());
+    if let Some(claim) = fields.claim.or(created)
+        && namespace(backup) == evidence.namespace
+    {
         point.destination = Some(format!("pvc/{claim}"));
     }
+
     if artifact.reference().kind == VOLUME_SNAPSHOT.name() {
         point.source = BackupSource::of_snapshot(artifact, evidence.world);
     }
@@ -91,7 +93,7 @@ fn locate(point: &mut RestorePoint, backup: &Object, artifact: &Object, evidence
 
 /// Says so if a backup lists specific databases. There is no way to check that the list is complete.
 fn omission(backup: &Object) -> Option<String> {
-    (!list(backup.value(), "/spec/databases").is_empty()).then(|| {
+    (!Backup::of(backup.value()).databases.is_empty()).then(|| {
         format!(
             "{} covers only the databases that it lists; omit spec.databases to back up all of them",
             kind_and_name(backup)
@@ -113,13 +115,13 @@ fn referring<'e>(
     let name = evidence.name;
     let ns = evidence.namespace;
     let target_of = |object: &Object| {
-        let reference = |field: &str| text(object.value(), &format!("/spec/mariaDbRef/{field}"));
-        let target_ns = match reference("namespace") {
+        let operation = Operation::of(object.value());
+        let target_ns = match operation.database_namespace {
             "" => namespace(object),
             ns => ns,
         };
-        let counts = !object.is_terminating() && ["", "MariaDB"].contains(&reference("kind"));
-        Vec::from_iter(counts.then(|| key_of(target_ns, reference("name"))))
+        let counts = !object.is_terminating() && ["", "MariaDB"].contains(&operation.database_kind);
+        Vec::from_iter(counts.then(|| key_of(target_ns, operation.database)))
     };
     evidence.world.lookup(kind, "mariaDbRef", target_of, &[key_of(ns, name)]).into_iter()
 }
@@ -176,44 +178,42 @@ fn succeeded(object: &Object, at: &str) -> bool {
 
 /// Whether a backup reports that it ran, but no object remains that shows the outcome.
 fn has_unknown_outcome<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
-    let value = backup.value();
-    let ran =
-        is_set(value, "/status/lastScheduleTime") || condition(value, "Complete") == Some("True");
-    ran && artifacts(evidence, backup).next().is_none()
+    Backup::of(backup.value()).has_run() && artifacts(evidence, backup).next().is_none()
 }
 
 /// Returns the backup that the database was bootstrapped from. It holds the database's initial
 /// data, so it counts even though it is older than the database.
 fn bootstrap_backup(evidence: &Evidence<'_>) -> Option<CompletedOperation> {
-    let from = evidence.value().pointer("/spec/bootstrapFrom")?;
-    let snapshot = text(from, "/volumeSnapshotRef/name");
+    let from = Spec::of_database(evidence.value()).bootstrap?;
+    if !restores(evidence).is_empty() {
+        return None;
+    }
+
     let (kind, at) = ARTIFACT_KINDS[2];
-    let snapshot = evidence.world.find(kind, evidence.namespace, snapshot);
+    let snapshot = evidence.world.find(kind, evidence.namespace, from.snapshot);
     let snapshot = snapshot.filter(|it| succeeded(it, at)).map(|it| CompletedOperation {
         description: kind_and_name(it),
         finished_at: timestamp(it.value(), at),
     });
-    let ref_kind = text(from, "/backupRef/kind");
-    let kind = if ref_kind == PHYSICAL.name() { PHYSICAL } else { LOGICAL };
-    let name = text(from, "/backupRef/name");
-    let backup = evidence.world.find(kind, evidence.namespace, name);
+
+    let kind = if from.backup_kind == PHYSICAL.name() { PHYSICAL } else { LOGICAL };
+    let backup = evidence.world.find(kind, evidence.namespace, from.backup);
     let of_backup = backup.map(|it| successes(evidence, it)).unwrap_or_default();
-    let all = snapshot.into_iter().chain(of_backup);
-    let restored = !restores(evidence).is_empty();
-    all.max_by_key(|it| it.finished_at).filter(|_| !restored)
+    snapshot.into_iter().chain(of_backup).max_by_key(|backup| backup.finished_at)
 }
 
 /// Returns the successful restores, excluding the one that bootstrapped the database.
 fn restores(evidence: &Evidence<'_>) -> Vec<CompletedOperation> {
     let first = format!("{}-restore", evidence.name);
-    let bootstrapped = is_set(evidence.value(), "/spec/bootstrapFrom");
+    let bootstrapped = Spec::of_database(evidence.value()).bootstrap.is_some();
     let restores = referring(evidence, RESTORE);
     let later = restores.filter(|it| !(bootstrapped && it.reference().name == first));
     let success = |object: &Object| {
-        let complete = complete_condition(object.value())?;
-        (text(complete, "/reason") == "JobComplete").then(|| CompletedOperation {
+        let conditions = Operation::of(object.value()).conditions;
+        let complete = conditions.holding("Complete")?;
+        (complete.reason == "JobComplete").then(|| CompletedOperation {
             description: kind_and_name(object),
-            finished_at: timestamp(complete, "/lastTransitionTime"),
+            finished_at: complete.since,
         })
     };
     later.filter_map(success).collect()
@@ -230,26 +230,16 @@ fn last_copied(evidence: &Evidence<'_>) -> Option<Timestamp> {
         let source = "/spec/bootstrapFrom/backupRef/name";
         evidence.world.with_field(MARIADB, namespace(backup), source, &backup.reference().name)
     });
-    restored_copy::latest_copy(evidence, candidates, |it| {
-        let from =
-            |field: &str| text(it.value(), &format!("/spec/bootstrapFrom/backupRef/{field}"));
-        let kind = match from("kind") {
-            "" => LOGICAL.name(),
-            ref_kind => ref_kind,
-        };
+    restored_copy::latest_copy(evidence, candidates, |copy| {
+        let from = Spec::of_database(copy.value()).bootstrap.unwrap_or_default();
+        let kind = if from.backup_kind.is_empty() { LOGICAL.name() } else { from.backup_kind };
         let is_origin = |backup: &&Object| {
             let reference = backup.reference();
-            let same_namespace = namespace(backup) == namespace(it);
-            same_namespace && reference.kind == kind && reference.name == from("name")
+            let same_namespace = namespace(backup) == namespace(copy);
+            same_namespace && reference.kind == kind && reference.name == from.backup
         };
-        condition(it.value(), "BackupRestored") == Some("True") && own.iter().any(is_origin)
+        Status::of_database(copy.value()).is_restored() && own.iter().any(is_origin)
     })
-}
-
-/// Returns the Complete condition if it is True, which it is after both success and failure.
-fn complete_condition(value: &Value) -> Option<&Value> {
-    let mut conditions = list(value, "/status/conditions").iter();
-    conditions.find(|it| text(it, "/type") == "Complete" && text(it, "/status") == "True")
 }
 
 /// Describes a restore that is running, or a backup that is about to start.
@@ -259,19 +249,18 @@ pub(super) fn unfinished(evidence: &Evidence<'_>) -> Option<String> {
     }
     let backups = backups(evidence);
     let mut restores = referring(evidence, RESTORE);
-    if let Some(restore) = restores.find(|it| complete_condition(it.value()).is_none()) {
+    let is_unfinished =
+        |restore: &&Object| Operation::of(restore.value()).conditions.holding("Complete").is_none();
+    if let Some(restore) = restores.find(is_unfinished) {
         return Some(format!("{} has not finished", kind_and_name(restore)));
     }
-    if is_restoring(evidence.value()) {
+
+    let has_bootstrap = Spec::of_database(evidence.value()).bootstrap.is_some();
+    if has_bootstrap && !Status::of_database(evidence.value()).is_restored() {
         return Some("its bootstrap backup has not been restored yet".to_owned());
     }
     let due = backups.iter().find(|it| is_due(evidence, it))?;
     Some(format!("{} has not started", kind_and_name(due)))
-}
-
-fn is_restoring(resource: &Value) -> bool {
-    let restored = condition(resource, "BackupRestored") == Some("True");
-    is_set(resource, "/spec/bootstrapFrom") && !restored
 }
 
 fn is_running(object: &Object) -> bool {
@@ -286,26 +275,28 @@ fn is_running(object: &Object) -> bool {
 
 /// Whether a backup is about to start, because it has never run or was requested on demand.
 fn is_due<'e>(evidence: &Evidence<'e>, backup: &'e Object) -> bool {
-    let value = backup.value();
-    let on_demand = text(value, "/spec/schedule/onDemand");
-    let requested =
-        !on_demand.is_empty() && on_demand != text(value, "/status/lastScheduleOnDemand");
-    let physical = backup.reference().kind == PHYSICAL.name();
-    let waits = is_true(value, "/spec/schedule/suspend")
-        || value.pointer("/spec/schedule/immediate") == Some(&Value::Bool(false))
-        || (!physical && is_set(value, "/spec/schedule"));
-    let ran = is_set(value, "/status/lastScheduleTime") || complete_condition(value).is_some();
-    let fresh = !ran && artifacts(evidence, backup).next().is_none();
-    requested || (fresh && !waits)
+    let fields = Backup::of(backup.value());
+    if let Some(schedule) = &fields.schedule {
+        if !schedule.request.is_empty() && schedule.request != fields.last_request {
+            return true;
+        }
+
+        // Only a PhysicalBackup runs before the first time of its schedule.
+        let is_physical = backup.reference().kind == PHYSICAL.name();
+        if schedule.is_suspended || schedule.is_immediate == Some(false) || !is_physical {
+            return false;
+        }
+    }
+    !fields.has_run() && artifacts(evidence, backup).next().is_none()
 }
 
 /// Returns the state of the binary log archive. In a cluster, enabling it is not enough: a log must
 /// have been archived already.
 fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
-    let resource = evidence.value();
-    let is_archived = condition(resource, "BinlogsArchived");
-    match timestamp(resource, "/status/pointInTimeRecovery/lastArchivedTime") {
-        _ if text(resource, "/spec/pointInTimeRecoveryRef/name").is_empty() => LogArchive::Off,
+    let status = Status::of_database(evidence.value());
+    let is_archived = status.conditions.status("BinlogsArchived");
+    match status.last_archived {
+        _ if Spec::of_database(evidence.value()).log_archive.is_empty() => LogArchive::Off,
         _ if is_archived == Some("False") => {
             LogArchive::broken("its BinlogsArchived condition is False")
         }
@@ -317,7 +308,7 @@ fn log_archive(evidence: &Evidence<'_>) -> LogArchive {
 }
 
 fn log_store(evidence: &Evidence<'_>) -> BackupStore {
-    let name = text(evidence.value(), "/spec/pointInTimeRecoveryRef/name");
+    let name = Spec::of_database(evidence.value()).log_archive;
     let archives = evidence.world.readable_in(MARIADB_RECOVERY, evidence.namespace);
     let archive = archives.and_then(|archives| archives.get(name));
     archive.map_or(BackupStore::Unknown, |archive| {
@@ -326,14 +317,14 @@ fn log_store(evidence: &Evidence<'_>) -> BackupStore {
 }
 
 fn schedule(backup: &Object, evidence: &Evidence<'_>) -> Option<BackupSchedule> {
-    let spec = &backup.value()["spec"];
-    let cron = text(spec, "/schedule/cron");
-    let class = text(spec, "/storage/volumeSnapshot/volumeSnapshotClassName");
-    let missing_class = missing_snapshot_class(class, evidence.world)
+    let fields = Backup::of(backup.value());
+    let schedule = fields.schedule.filter(|schedule| !schedule.cron.is_empty())?;
+
+    let missing_class = missing_snapshot_class(fields.snapshot_class, evidence.world)
         .map(|phrase| format!("{} {phrase}", kind_and_name(backup)));
-    (!cron.is_empty()).then(|| {
-        BackupSchedule::new(cron, text(spec, "/timeZone"))
-            .paused_if(is_true(spec, "/schedule/suspend"))
-            .with_mismatch(omission(backup).or(missing_class))
-    })
+    Some(
+        BackupSchedule::new(schedule.cron, fields.time_zone)
+            .paused_if(schedule.is_suspended)
+            .with_mismatch(omission(backup).or(missing_class)),
+    )
 }

@@ -2,22 +2,23 @@
 
 mod defaults;
 mod members;
+mod resources;
 mod restart;
 mod pods;
 mod backups;
 
-use super::Vitals;
-use super::{Promotion, Standby};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde_json::{Value, json};
 
+use super::Vitals;
 use super::{
     BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts, DatabaseOperator,
     FactSources, LogicalDatabase, PodHints, RestoreResource, Settings, SpreadSetting,
     has_hard_rule, kinds,
 };
+use super::{Promotion, Standby};
 use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::base::selector::Requirement;
@@ -42,6 +43,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields: resources::typed_fields,
     short_names: &["mdb"],
     app_names: &["mariadb-operator"],
     performs_failover: true,

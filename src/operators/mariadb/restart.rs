@@ -1,9 +1,12 @@
 //! Starts a MariaDB on its old volumes.
 
+use serde_json::Value;
+
+use super::resources::{Reference, Spec};
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
+use crate::operators::typed::Typed;
 use crate::operators::{Restart, StartRule};
-use serde_json::Value;
 
 pub(super) const RESTART: Restart = Restart {
     // With Galera, the operator notices the old claims, and recovers from the member with the newest data.
@@ -18,28 +21,26 @@ pub(super) const RESTART: Restart = Restart {
 };
 
 fn replicates(spec: &Value) -> bool {
-    spec["replication"]["enabled"] == true
+    Spec::of(spec).replicates
 }
 
 /// The operator generates these without an owner, so they go only with the namespace.
 fn secrets(resource: &Object) -> Vec<Need> {
     let name = &resource.reference().name;
-    let spec = &resource.value()["spec"];
-    let named = |reference: &Value, suffix: &str| {
-        reference["name"].as_str().map_or_else(|| format!("{name}-{suffix}"), str::to_owned)
+    let spec = Spec::of_database(resource.value());
+    let named = |reference: &Reference<'_>, suffix: &str| {
+        reference.name.map_or_else(|| format!("{name}-{suffix}"), str::to_owned)
     };
+
     let mut names = Vec::new();
-    if spec["rootEmptyPassword"] != true {
-        names.push(named(&spec["rootPasswordSecretKeyRef"], "root"));
+    if !spec.has_empty_root_password {
+        names.push(named(&spec.root_secret, "root"));
     }
-    if spec["passwordSecretKeyRef"].is_object() {
-        names.push(named(&spec["passwordSecretKeyRef"], "password"));
+    if let Some(secret) = &spec.user_secret {
+        names.push(named(secret, "password"));
     }
-    if replicates(spec) {
-        names.push(named(
-            &spec["replication"]["replica"]["replPasswordSecretKeyRef"],
-            "repl-password",
-        ));
+    if spec.replicates {
+        names.push(named(&spec.replication_secret, "repl-password"));
     }
     names.into_iter().map(|secret| Need::secret(secret, Purpose::Passwords, false)).collect()
 }

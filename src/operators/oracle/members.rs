@@ -4,7 +4,8 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use super::restores::{profile, restored};
+use super::resources::{Backup, Cluster};
+use super::restores::restored;
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::{OperationSchema, kind_and_name};
 use crate::model::inventory::cache::world::namespace;
@@ -18,6 +19,7 @@ use crate::model::inventory::{
     PodId, Quorum, Writer,
 };
 use crate::operators::oracle::{INNODB_CLUSTER, MYSQL_BACKUP};
+use crate::operators::typed::Typed;
 use crate::operators::values_at;
 
 pub(super) const FAMILY: Family = Family {
@@ -170,8 +172,10 @@ fn omission(profile: &Value) -> Option<String> {
 
 fn backup_facts(evidence: &Evidence<'_>) -> BackupFacts {
     let mut facts = evidence.backup_facts(&[]);
+    let cluster = Cluster::of(evidence.value());
     for backup in BACKUPS.succeeded(evidence) {
-        let profile = profile(evidence, backup.value()).unwrap_or(&Value::Null);
+        let fields = Backup::of(backup.value());
+        let profile = fields.profile_in(&cluster).map_or(&Value::Null, |profile| profile.settings);
         if let Some(omission) = omission(profile) {
             facts.may_have_more(Some(format!("{} {omission}", kind_and_name(backup))));
         } else if let Some(point) = facts.add(BACKUPS.completed(backup), BackupSource::Operator)

@@ -1,18 +1,19 @@
 //! Oracle's MySQL Operator.
 
 mod defaults;
+mod resources;
 mod members;
 mod restart;
 mod restores;
 
-use super::{Promotion, Standby};
-use crate::base::advice::Advice;
 use serde_json::json;
 
 use super::{
     BackupResource, ClaimDeletion, Completion, DataFacts, DatabaseOperator, FactSources, PodHints,
     ProxyLabels, Settings, SpreadSetting, kinds,
 };
+use super::{Promotion, Standby};
+use crate::base::advice::Advice;
 
 kinds! {
     INNODB_CLUSTER = ("mysql.oracle.com", "InnoDBCluster", "innodbclusters"), Unbounded, "defines a database";
@@ -26,6 +27,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields: resources::typed_fields,
     short_names: &["ic", "ics"],
     app_names: &["mysql-operator"],
     data: DataFacts {

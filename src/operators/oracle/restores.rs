@@ -2,24 +2,15 @@
 //! the location of the dump that it is initialized from.
 
 use jiff::Timestamp;
-use serde_json::Value;
 
 use super::members::BACKUPS;
+use super::resources::{Backup, Bucket, Cluster, DumpStorage};
 use crate::base::object::Object;
 use crate::model::inventory::backups::restored_copy::{is_since_creation, latest_copy};
 use crate::model::inventory::cache::world::namespace;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{list, text, timestamp};
 use crate::operators::oracle::INNODB_CLUSTER;
-
-/// Dump storage types: the key, the field that names the bucket or volume, and whether that name is
-/// namespaced.
-const STORAGES: &[(&str, &str, bool)] = &[
-    ("s3", "bucketName", false),
-    ("ociObjectStorage", "bucketName", false),
-    ("azure", "containerName", false),
-    ("persistentVolumeClaim", "claimName", true),
-];
+use crate::operators::typed::Typed;
 
 /// Location of a dump.
 #[derive(PartialEq)]
@@ -39,58 +30,56 @@ pub(super) fn restored(evidence: &Evidence<'_>) -> Option<Timestamp> {
     let has_dump = |cluster: &Object| Vec::from_iter(initial_dump(cluster).map(|_| String::new()));
     let wanted = Vec::from_iter(own.first().map(|_| String::new()));
     let candidates = evidence.world.lookup(INNODB_CLUSTER, "from a dump", has_dump, &wanted);
-    latest_copy(evidence, candidates, |it| {
-        let online = text(it.value(), "/status/cluster/status") == "ONLINE";
-        online && initial_dump(it).is_some_and(|location| own.contains(&location))
+    latest_copy(evidence, candidates, |copy| {
+        Cluster::of(copy.value()).state == "ONLINE"
+            && initial_dump(copy).is_some_and(|location| own.contains(&location))
     })
 }
 
 /// Returns the locations of this database's completed dumps.
 fn dumps<'e>(evidence: &Evidence<'e>) -> Vec<DumpLocation<'e>> {
-    let backups = evidence.referencing(BACKUPS.kind, BACKUPS.database_name);
-    let location = |it: &'e Object| {
-        let value = it.value();
-        let finished =
-            timestamp(value, BACKUPS.finished_at).is_some_and(|at| is_since_creation(evidence, at));
-        let succeeded = text(value, BACKUPS.state) == BACKUPS.succeeded && finished;
-        let output = text(value, "/status/output");
-        let storage = profile(evidence, value)?.pointer("/dumpInstance/storage")?;
-        let location = DumpLocation::of(storage, evidence.namespace, output)?;
-        (succeeded && !output.is_empty()).then_some(location)
-    };
-    backups.filter_map(location).collect()
-}
+    let cluster = Cluster::of(evidence.value());
+    let location = |object: &'e Object| {
+        let backup = Backup::of(object.value());
+        let is_of_this_database = is_since_creation(evidence, backup.completed_at?);
+        if backup.state != BACKUPS.succeeded || !is_of_this_database || backup.output.is_empty() {
+            return None;
+        }
 
-/// Returns the profile of a backup: inline, or by name from the database's `backupProfiles`.
-pub(super) fn profile<'e>(evidence: &Evidence<'e>, backup: &'e Value) -> Option<&'e Value> {
-    let name = text(backup, "/spec/backupProfileName");
-    let inline = backup.pointer("/spec/backupProfile");
-    let mut profiles = list(evidence.value(), "/spec/backupProfiles").iter();
-    inline
-        .filter(|it| !it.is_null())
-        .or_else(|| profiles.find(|it| !name.is_empty() && text(it, "/name") == name))
+        let storage = &backup.profile_in(&cluster)?.dump_storage;
+        DumpLocation::of(storage, evidence.namespace, backup.output)
+    };
+    evidence.referencing(BACKUPS.kind, BACKUPS.database_name).filter_map(location).collect()
 }
 
 /// Returns the location of the dump that a database is initialized from.
 fn initial_dump(copy: &Object) -> Option<DumpLocation<'_>> {
-    let dump = copy.value().pointer("/spec/initDB/dump")?;
-    DumpLocation::of(dump.get("storage")?, namespace(copy), text(dump, "/path"))
+    let cluster = Cluster::of(copy.value());
+    DumpLocation::of(&cluster.dump_storage, namespace(copy), cluster.dump_path)
 }
 
 impl<'p> DumpLocation<'p> {
     /// Returns the location of `subpath` under the prefix of `storage`.
-    fn of(storage: &'p Value, ns: &'p str, subpath: &'p str) -> Option<Self> {
-        let mut storage_types = STORAGES.iter();
-        let (settings, (key, field, namespaced)) = storage_types
-            .find_map(|it| Some((storage.get(it.0).filter(|it| !it.is_null())?, *it)))?;
-        let bucket = settings.get(field)?.as_str()?;
-        let parts = text(settings, "/prefix").split('/').chain(subpath.split('/'));
+    fn of(storage: &DumpStorage<'p>, namespace: &'p str, subpath: &'p str) -> Option<Self> {
+        // Only the name of a claim means another place in each namespace.
+        let (kind, namespace, bucket) = if let Some(bucket) = &storage.s3 {
+            ("s3", "", bucket.clone())
+        } else if let Some(bucket) = &storage.oci {
+            ("oci", "", bucket.clone())
+        } else if storage.azure_container.is_some() {
+            let prefix = storage.azure_prefix;
+            ("azure", "", Bucket { name: storage.azure_container, prefix, endpoint: "" })
+        } else {
+            ("claim", namespace, Bucket { name: storage.claim, ..Bucket::default() })
+        };
+
+        let parts = bucket.prefix.split('/').chain(subpath.split('/'));
         Some(Self {
-            storage: key,
-            namespace: if namespaced { ns } else { "" },
-            endpoint: text(settings, "/endpoint").trim_end_matches('/'),
-            bucket,
-            path: parts.filter(|it| !it.is_empty()).collect(),
+            storage: kind,
+            namespace,
+            endpoint: bucket.endpoint.trim_end_matches('/'),
+            bucket: bucket.name?,
+            path: parts.filter(|part| !part.is_empty()).collect(),
         })
     }
 }

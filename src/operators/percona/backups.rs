@@ -3,18 +3,20 @@
 use std::collections::BTreeMap;
 
 use jiff::Timestamp;
-use serde_json::Value;
 
+use super::resources::{Backup, Cluster};
 use crate::base::object::Object;
 use crate::model::inventory::backups::records::{CompletedOperation, OperationSchema, latest};
 use crate::model::inventory::cache::kinds::VOLUME_SNAPSHOT;
 use crate::model::inventory::database::Evidence;
-use crate::model::inventory::objects::lenient::{condition, text, timestamp};
+use crate::model::inventory::objects::lenient::timestamp;
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, BackupStore, Lack, LogArchive, LogUse, RestorePoint,
 };
 use crate::operators::percona_mongodb::PSMDB_BACKUP;
 use crate::operators::percona_xtradb::PXC_BACKUP;
+use crate::operators::typed::Typed;
+use crate::operators::{percona_mongodb, pgbackrest};
 
 const STORAGE_TYPES: [&str; 5] = ["azure", "filesystem", "gcs", "minio", "s3"];
 const CREATED: &str = "/metadata/creationTimestamp";
@@ -48,35 +50,43 @@ impl BackupHistory {
         let restore = |it| CompletedOperation::restore(it, restores.finished_at);
         let restores: Vec<_> = restores.succeeded(evidence).map(restore).collect();
 
+        let cluster = Cluster::of(evidence.value());
         let mut facts = evidence.backup_facts(&restores);
         let mut bases = BTreeMap::new();
-        for backup in &objects {
-            let source = BackupSource::of_backup_object(backup, evidence.name);
-            if let Some(point) = facts.add(backups.completed(backup), source) {
-                point.object = Some(backup.reference().name.clone());
-                locate(point, backup.value(), evidence);
-                if let Some(source) = snapshot_source(backup, evidence) {
-                    point.source = source;
-                }
-                link_to_base(point, backup.value(), &mut bases);
-                if is_on_claim(backup.value(), evidence.value()) {
-                    point.log_use = LogUse::None;
-                }
+        let (mut gap, mut restorable_until) = (None, None);
+
+        for object in objects {
+            let backup = Backup::of(object.value());
+            let completed = backups.completed(object);
+            restorable_until = restorable_until.max(backup.restorable_until);
+            if backup.conditions.status("PITRReady") == Some("False") {
+                gap = gap.max(completed.finished_at);
+            }
+
+            let source = BackupSource::of_backup_object(object, evidence.name);
+            let Some(point) = facts.add(completed, source) else { continue };
+            point.object = Some(object.reference().name.clone());
+            point.key = percona_mongodb::members::encryption_key(evidence, object.value());
+            locate(point, &backup, &cluster, evidence);
+            if let Some(source) = snapshot_source(object, &backup, evidence) {
+                point.source = source;
+            }
+
+            let kind = &object.reference().kind;
+            link_to_base(point, &backup, kind == PSMDB_BACKUP.name(), &mut bases);
+            // The operator of XtraDB refuses to replay binary logs on a backup on a claim.
+            if kind == PXC_BACKUP.name() && is_on_claim(&backup, &cluster) {
+                point.log_use = LogUse::None;
             }
         }
-        let before_gap = |it: &&&Object| condition(it.value(), "PITRReady") == Some("False");
-        let gaps = objects.iter().filter(before_gap);
-        let gap = gaps.filter_map(|it| time(it, backups.finished_at)).max();
         facts.earliest = facts.oldest_base(gap);
         facts.running = backups.running(evidence);
-        let restorable = objects.iter();
-        let restorable = restorable.filter_map(|it| time(it, "/status/latestRestorableTime"));
 
         // Only a backup that the log can be replayed on closes a gap.
         let newest_base = facts.points.iter().rfind(|point| point.log_use != LogUse::None);
         Self {
             restored: latest(&restores),
-            restorable_until: restorable.max().filter(|at| Some(*at) >= facts.since),
+            restorable_until: restorable_until.filter(|at| Some(*at) >= facts.since),
             has_gap: newest_base.is_some_and(|newest| Some(newest.time) == gap),
             facts,
         }
@@ -97,25 +107,27 @@ impl BackupHistory {
     }
 }
 
-/// Whether a backup is one of XtraDB on a PersistentVolumeClaim. The operator refuses to replay binary logs on those.
-fn is_on_claim(backup: &Value, cluster: &Value) -> bool {
-    let storage = &cluster["spec"]["backup"]["storages"][text(backup, "/spec/storageName")];
-    backup["kind"] == PXC_BACKUP.name()
-        && match text(backup, "/status/destination") {
-            "" => storage["type"] == "filesystem",
-            destination => destination.starts_with("pvc/"),
+fn is_on_claim(backup: &Backup<'_>, cluster: &Cluster<'_>) -> bool {
+    match backup.destination {
+        None | Some("") => {
+            cluster.storages.get(backup.storage).is_some_and(|storage| storage.kind == "filesystem")
         }
+        Some(destination) => destination.starts_with("pvc/"),
+    }
 }
 
 /// Returns the source of a backup that is a VolumeSnapshot, and so is in none of the stores.
-fn snapshot_source(backup: &Object, evidence: &Evidence<'_>) -> Option<BackupSource> {
-    let spec = &backup.value()["spec"];
-    if spec["method"] != "volumeSnapshot" && spec["type"] != "external" {
+fn snapshot_source(
+    object: &Object,
+    backup: &Backup<'_>,
+    evidence: &Evidence<'_>,
+) -> Option<BackupSource> {
+    if backup.method != "volumeSnapshot" && backup.kind != "external" {
         return None;
     }
-    let fields = ["/status/snapshot/dataVolumeSnapshotRef", "/status/snapshots/0/snapshotName"];
-    let name = fields.into_iter().find_map(|field| backup.value().pointer(field)?.as_str());
-    let name = name.unwrap_or(&backup.reference().name);
+
+    let name = backup.snapshot_of_data.or_else(|| backup.snapshots.first()?.name);
+    let name = name.unwrap_or(&object.reference().name);
     Some(match evidence.world.find(VOLUME_SNAPSHOT, evidence.namespace, name) {
         Some(snapshot) => BackupSource::of_snapshot(snapshot, evidence.world),
         None => BackupSource::of_unread_snapshot(name),
@@ -123,33 +135,39 @@ fn snapshot_source(backup: &Object, evidence: &Evidence<'_>) -> Option<BackupSou
 }
 
 /// Sets the store of a backup. Its status has the settings from when it was taken.
-fn locate(point: &mut RestorePoint, backup: &Value, evidence: &Evidence<'_>) {
-    let status = &backup["status"];
-    point.destination = status["destination"].as_str().map(str::to_owned);
-    point.store = match text(backup, "/spec/storageName") {
-        _ if text(status, "/destination").starts_with("pvc/") => BackupStore::Volume(String::new()),
-        _ if status["storage"].is_object() => BackupStore::of(&status["storage"]),
-        _ if STORAGE_TYPES.iter().any(|kind| status[kind].is_object()) => BackupStore::of(status),
-        "" => BackupStore::Unnamed,
-        name => BackupStore::of(&evidence.value()["spec"]["backup"]["storages"][name]),
+fn locate(
+    point: &mut RestorePoint,
+    backup: &Backup<'_>,
+    cluster: &Cluster<'_>,
+    evidence: &Evidence<'_>,
+) {
+    point.destination = backup.destination.map(str::to_owned);
+    point.store = if backup.destination.is_some_and(|place| place.starts_with("pvc/")) {
+        BackupStore::Volume(String::new())
+    } else if let Some(storage) = &backup.recorded_storage {
+        BackupStore::of(storage.settings)
+    } else if STORAGE_TYPES.iter().any(|kind| backup.status[kind].is_object()) {
+        BackupStore::of(backup.status)
+    } else if backup.storage.is_empty() {
+        BackupStore::Unnamed
+    } else {
+        BackupStore::of(cluster.storages.get(backup.storage).cloned().unwrap_or_default().settings)
     };
-    point.key = crate::operators::percona_mongodb::members::encryption_key(evidence, backup);
-    crate::operators::pgbackrest::backups::locate(
-        point,
-        text(backup, "/spec/repoName"),
-        evidence.value(),
-    );
+
+    if !backup.repo.is_empty() && evidence.resource.is_some() {
+        let cluster = pgbackrest::resources::Cluster::of(evidence.value());
+        pgbackrest::backups::locate(point, backup.repo, &cluster);
+    }
 }
 
 /// Ties an incremental backup to the last full one in its storage, whose deletion takes it along.
 fn link_to_base<'b>(
     point: &mut RestorePoint,
-    backup: &'b Value,
+    backup: &Backup<'b>,
+    is_mongodb: bool,
     bases: &mut BTreeMap<&'b str, BackupSource>,
 ) {
-    let storage = text(backup, "/spec/storageName");
-    let is_mongodb = backup["kind"] == PSMDB_BACKUP.name();
-    match (text(backup, "/spec/type"), bases.get(storage)) {
+    match (backup.kind, bases.get(backup.storage)) {
         ("incremental", None) => point.lack = Some(Lack::Base),
         ("incremental", Some(base)) if point.source == BackupSource::Operator => {
             point.source = base.clone();
@@ -159,6 +177,6 @@ fn link_to_base<'b>(
         }
         ("incremental", Some(_)) => {}
         (kind, _) if is_mongodb && kind != "incremental-base" => {}
-        _ => drop(bases.insert(storage, point.source.clone())),
+        _ => drop(bases.insert(backup.storage, point.source.clone())),
     }
 }

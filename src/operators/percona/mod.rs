@@ -3,6 +3,7 @@
 pub(super) mod image;
 pub(super) mod defaults;
 pub(super) mod members;
+pub(super) mod resources;
 pub(super) mod backups;
 pub(super) mod restores;
 
@@ -16,6 +17,7 @@ use crate::base::advice::Advice;
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::text;
 use crate::model::inventory::{Need, Purpose};
+use crate::operators::typed::Typed;
 
 /// The ServiceAccounts of all four. They are one list, because the generated webhook configurations have them
 /// in this order, and an upgrade should show no difference there.
@@ -123,9 +125,10 @@ pub(super) fn log_archive(database: &Object, storage: &Value) -> Vec<ArchiveLoca
 /// database, and generates the ones that name no Secret.
 pub(super) fn client_logins(resource: &Object) -> Vec<Need> {
     let generated = format!("{}-custom-user-secret", resource.reference().name);
-    let users = resource.value()["spec"]["users"].as_array().into_iter().flatten();
+    let users = resources::Cluster::of(resource.value()).users;
     users
-        .map(|user| match user["passwordSecretRef"]["name"].as_str() {
+        .iter()
+        .map(|user| match user.secret {
             Some(name) => Need::secret(name, Purpose::ClientLogin, false),
             None => Need::secret(&generated, Purpose::ClientLogin, true),
         })

@@ -2,39 +2,28 @@
 
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
-use serde::Deserialize;
 
+use super::resources::Restore;
 use crate::base::object::Object;
+use crate::operators::typed::Typed;
 use crate::operators::{RequestedRestore, RestoreEnd, RestoreOrigin};
 
-#[derive(Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct RestoreSpec<'s> {
-    #[serde(alias = "pxcCluster")]
-    cluster_name: &'s str,
-    backup_name: Option<&'s str>,
-    pitr: Option<Replay<'s>>,
-}
-
-#[derive(Deserialize)]
-struct Replay<'s> {
-    #[serde(rename = "type")]
-    kind: &'s str,
-    date: Option<&'s str>,
-}
-
-pub(in crate::operators) fn requested(restore: &Object) -> Option<RequestedRestore<'_>> {
-    let spec = RestoreSpec::deserialize(&restore.value()["spec"]).ok()?;
+pub(in crate::operators) fn requested(object: &Object) -> Option<RequestedRestore<'_>> {
+    let restore = Restore::of(object.value());
     // Without a name, it restores from an address, which may hold the backups of any database.
-    spec.backup_name.filter(|name| !name.is_empty())?;
+    if restore.backup.is_empty() {
+        return None;
+    }
 
-    let end = match spec.pitr {
+    let end = match restore.replay {
         None => RestoreEnd::Backup { field: "spec.pitr" },
-        Some(Replay { kind: "date", date }) => {
-            let time: DateTime = date?.parse().ok()?;
+        Some(replay) if replay.kind == "date" => {
+            let time: DateTime = replay.date.parse().ok()?;
             RestoreEnd::Time(TimeZone::UTC.to_timestamp(time).ok()?)
         }
         Some(_) => return None,
     };
-    Some(RequestedRestore { origin: RestoreOrigin::Database(spec.cluster_name), end })
+
+    let database = restore.cluster.or(restore.xtradb_cluster)?;
+    Some(RequestedRestore { origin: RestoreOrigin::Database(database), end })
 }

@@ -5,15 +5,15 @@ pub(super) mod members;
 mod restart;
 mod replset;
 
-use super::Vitals;
-use super::{Promotion, Standby};
-use crate::base::advice::Advice;
 use serde_json::json;
 
+use super::Vitals;
 use super::{
     ArchiveSetting, BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts,
     DatabaseOperator, FactSources, RestoreResource, Settings, SpreadSetting, kinds, percona,
 };
+use super::{Promotion, Standby};
+use crate::base::advice::Advice;
 
 kinds! {
     PSMDB = ("psmdb.percona.com", "PerconaServerMongoDB", "perconaservermongodbs"), Unbounded, "defines a database";
@@ -28,6 +28,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields: restart::typed_fields,
     short_names: &["psmdb"],
     app_names: &["percona-server-mongodb-operator", "psmdb-operator"],
     chart: Some("psmdb-operator"),

@@ -4,14 +4,17 @@ mod defaults;
 mod members;
 mod restart;
 
-use super::Vitals;
 use serde_json::json;
 
+use super::Vitals;
 use super::{
     ArchiveSetting, BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts,
     DatabaseOperator, FactSources, RestoreResource, Settings, SpreadSetting, SqlDefaults, kinds,
     percona,
 };
+use crate::operators::TypedFields;
+use crate::operators::percona::resources::{Backup, Cluster, Restore};
+use crate::operators::typed::Typed;
 
 kinds! {
     PS = ("ps.percona.com", "PerconaServerMySQL", "perconaservermysqls"), Unbounded, "defines a database";
@@ -27,6 +30,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields,
     short_names: &["ps"],
     app_names: &["percona-server-mysql-operator", "ps-operator"],
     chart: Some("ps-operator"),
@@ -97,3 +101,11 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         SOURCES,
     )
 };
+
+fn typed_fields() -> TypedFields {
+    vec![
+        ("PerconaServerMySQL", Cluster::pointers()),
+        ("PerconaServerMySQLBackup", Backup::pointers()),
+        ("PerconaServerMySQLRestore", Restore::pointers()),
+    ]
+}

@@ -22,6 +22,7 @@ use crate::operators::percona_postgresql::{
     PERCONA_PG, PERCONA_PG_BACKUP, PERCONA_PG_OWN, PERCONA_PG_RESTORE, PERCONA_PG_UPGRADE,
 };
 use crate::operators::pgbackrest::backups as pgbackrest;
+use crate::operators::pgbackrest::resources::Cluster;
 
 pub(crate) const FAMILY: Family = Family {
     resource: PERCONA_PG,
@@ -100,7 +101,7 @@ fn backup_facts(evidence: &Evidence<'_>, history: BackupHistory) -> BackupFacts 
         Some(last_commit) => LogArchive::LastWrite(last_commit),
         None => history.reported_log(),
     };
-    let schedules = pgbackrest::schedules(resource).into_iter();
+    let schedules = pgbackrest::schedules(&Cluster::of(resource).spec).into_iter();
     let schedules = schedules.map(|schedule| schedule.paused_if(backups_disabled(resource)));
     let mut facts = history.into_facts(log, schedules.collect());
     let announced = evidence.annotation("pgv2.percona.com/backup-in-progress");

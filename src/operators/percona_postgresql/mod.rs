@@ -10,6 +10,9 @@ use super::{
     RestoreResource, crunchy, kinds, pgbackrest,
 };
 use crate::model::inventory::has_finalizer;
+use crate::operators::TypedFields;
+use crate::operators::percona::resources::Backup;
+use crate::operators::typed::Typed;
 
 kinds! {
     PERCONA_PG_BACKUP = ("pgv2.percona.com", "PerconaPGBackup", "perconapgbackups"), Records, "shows when a database was backed up";
@@ -29,6 +32,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields,
     short_names: &["pg"],
     app_names: &["percona-postgresql-operator", "pg-operator"],
     chart: Some("pg-operator"),
@@ -80,3 +84,10 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     performs_failover: false,
     ..DatabaseOperator::new("Percona PostgreSQL", "perconapgcluster", members::FAMILY, SOURCES)
 };
+
+fn typed_fields() -> TypedFields {
+    vec![
+        ("PerconaPGCluster", pgbackrest::resources::Cluster::pointers()),
+        ("PerconaPGBackup", Backup::pointers()),
+    ]
+}

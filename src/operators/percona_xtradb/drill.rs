@@ -1,13 +1,13 @@
 //! Restores a Percona XtraDB Cluster: an empty cluster is created first, and then a restore into it.
 
-use jiff::Timestamp;
-use serde::Deserialize;
 use serde_json::{Value, json};
 
+use super::resources::{self, Backup, Cluster};
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::object::{Object, ObjectRef};
 use crate::base::words::quotable_error;
 use crate::model::inventory::{is_scratch_name, parse_major_minor};
+use crate::operators::typed::Typed;
 use crate::recover::Drill;
 use crate::recover::checks::MYSQL_TABLES;
 use crate::recover::fields::{items, merged, pick, with_access_mode};
@@ -77,31 +77,31 @@ event_scheduler=OFF
 fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     let source = &restore.source.resource["spec"];
     let name = restore.scratch.name();
-    let version = source["crVersion"].as_str().and_then(parse_major_minor);
-    if version.is_some_and(|version| version < OLDEST_SAFE_VERSION) {
+    let cluster = Cluster::of(restore.source.resource);
+    if parse_major_minor(cluster.version).is_some_and(|version| version < OLDEST_SAFE_VERSION) {
         let message = "before crVersion 1.17, the operator can delete the source's Secret together \
             with a scratch cluster; upgrade, or set native.restore.job";
         return Err(Ending::new(UNSUPPORTED, message));
     }
     let backup = backup_name(restore)?;
-    let volume = &source["pxc"]["volumeSpec"]["persistentVolumeClaim"];
-    if !volume.is_object() {
+    let Some(volume) = cluster.claim else {
         let message =
             "the operator restores only into a PersistentVolumeClaim; set native.restore.job";
         return Err(Ending::new(UNSUPPORTED, message));
-    }
+    };
+
     let claim = with_access_mode(&restore.claim(volume));
-    let members = json!({"size": 1, "configuration": configuration(&source["pxc"]),
+    let members = json!({"size": 1, "configuration": configuration(&cluster),
         "volumeSpec": {"persistentVolumeClaim": claim}});
     // The restored system users and encrypted tables need the source's Secrets.
-    let secret = |key: &str, suffix: &str| {
-        let set = source[key].as_str().filter(|it| !it.is_empty());
-        set.map_or_else(|| format!("{}-{suffix}", restore.source.name), str::to_owned)
+    let secret = |name: &str, suffix: &str| match name {
+        "" => format!("{}-{suffix}", restore.source.name),
+        name => name.to_owned(),
     };
-    let is_plain = source["tls"]["enabled"] == false;
+    let is_plain = cluster.has_tls == Some(false);
     let own = json!({
-        "secretsName": secret("secretsName", "secrets"),
-        "vaultSecretName": secret("vaultSecretName", "vault"),
+        "secretsName": secret(cluster.secret, "secrets"),
+        "vaultSecretName": secret(cluster.vault_secret, "vault"),
         "tls": is_plain.then(|| json!({"enabled": false})),
         "unsafeFlags": {"pxcSize": true, "proxySize": true, "tls": is_plain},
         "upgradeOptions": {"apply": "disabled"},
@@ -111,7 +111,7 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
         "backup": pick(&source["backup"], &COPIED_FROM_BACKUP),
     });
     let takes_log = restore.base.is_some_and(|base| base.takes_log);
-    let pitr = if takes_log { binary_logs(restore)? } else { None };
+    let pitr = if takes_log { binary_logs(restore, &cluster)? } else { None };
     let request = json!({"pxcCluster": name, "backupName": backup, "pitr": pitr});
     Ok(Blueprint {
         specs: vec![merged(pick(source, &COPIED), &own), merged(json!({}), &request)],
@@ -128,33 +128,12 @@ fn blueprint(restore: &Restore<'_>) -> Result<Blueprint, Ending> {
     })
 }
 
-/// The fields of a PerconaXtraDBClusterBackup that a restore by name needs.
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Backup {
-    spec: BackupSpec,
-    status: BackupStatus,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
-struct BackupSpec {
-    pxc_cluster: String,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct BackupStatus {
-    state: String,
-}
-
 /// Returns the name of the backup to restore. Unlike the other operators, this one does not choose one by itself.
 fn backup_name<'r>(restore: &Restore<'r>) -> Result<&'r str, Ending> {
     if let Some(name) = restore.target.backup() {
         let is_completed = |object: &&Object| {
-            Backup::deserialize(object.value()).is_ok_and(|backup| {
-                backup.spec.pxc_cluster == restore.source.name && backup.status.state == "Succeeded"
-            })
+            let backup = Backup::of(object.value());
+            backup.cluster == restore.source.name && backup.state == "Succeeded"
         };
         let completed = restore.source.surroundings.backups.iter().filter(is_completed);
         return restore.named_backup(name, completed.map(|object| (object, name)).collect());
@@ -167,10 +146,9 @@ fn backup_name<'r>(restore: &Restore<'r>) -> Result<&'r str, Ending> {
 }
 
 /// Returns the `pitr` of the restore, if the source archives its binary logs.
-fn binary_logs(restore: &Restore<'_>) -> Result<Option<Value>, Ending> {
-    let pitr = &restore.source.resource["spec"]["backup"]["pitr"];
-    let from = json!({"storageName": pitr["storageName"]});
-    match (pitr["enabled"] == true, restore.target.time()) {
+fn binary_logs(restore: &Restore<'_>, cluster: &Cluster<'_>) -> Result<Option<Value>, Ending> {
+    let from = json!({"storageName": cluster.log_storage});
+    match (cluster.archives_log, restore.target.time()) {
         _ if restore.target.backup().is_some() => Ok(None),
         (false, None) => Ok(None),
         (false, Some(_)) => Err(restore.no_backup("a point in time needs spec.backup.pitr")),
@@ -181,9 +159,8 @@ fn binary_logs(restore: &Restore<'_>) -> Result<Option<Value>, Ending> {
 }
 
 /// Returns the source's `my.cnf` without Galera's settings, which could join the source.
-fn configuration(members: &Value) -> String {
-    let lines = members["configuration"].as_str().unwrap_or_default().lines();
-    let lines = lines.filter(|it| !it.to_lowercase().contains("wsrep"));
+fn configuration(cluster: &Cluster<'_>) -> String {
+    let lines = cluster.configuration.lines().filter(|line| !line.to_lowercase().contains("wsrep"));
     lines.chain([QUIET]).collect::<Vec<_>>().join("\n")
 }
 
@@ -195,7 +172,7 @@ fn patch_before_deletion(object: &Object, name: &str) -> Option<Value> {
     let current = object.value();
     let finalizers = json!(["percona.com/delete-pxc-pvc", "percona.com/delete-ssl"]);
     let is_patched =
-        current["spec"]["secretsName"] == secret && current["metadata"]["finalizers"] == finalizers;
+        Cluster::of(current).secret == secret && current["metadata"]["finalizers"] == finalizers;
     let needs_patch = object.is(CLUSTER.0, CLUSTER.2) && !object.is_terminating() && !is_patched;
     needs_patch.then(|| {
         json!({"spec": {"secretsName": secret},
@@ -225,34 +202,19 @@ fn orphaned_job(job: &Object) -> Option<(ObjectRef, Value)> {
     Some((restore, patch))
 }
 
-/// The status of a cluster or of its restore.
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct Status {
-    state: String,
-    comments: String,
-    completed: Option<Timestamp>,
-}
-
-impl Status {
-    fn of(resource: &Value) -> Self {
-        Self::deserialize(&resource["status"]).unwrap_or_default()
-    }
-}
-
 fn progress(instance: &Instance, cluster: &Value) -> Progress {
     let Some(restore) = instance.objects.get(1) else {
         // The operator restores into the volume of a cluster that has started.
-        return match Status::of(cluster).state.as_str() {
+        return match Cluster::of(cluster).state {
             "ready" => Progress::NeedsObject,
             state => reported(CLUSTER.2, state),
         };
     };
 
-    let restore = Status::of(restore.value());
-    match restore.state.as_str() {
+    let restore = resources::Restore::of(restore.value());
+    match restore.state {
         "Succeeded" => instance.ready_server((COMPONENT_LABEL, "pxc"), restore.completed),
-        "Failed" => failure(&quotable_error(&restore.comments)),
+        "Failed" => failure(&quotable_error(restore.comments)),
         state => reported(RESTORE.2, state),
     }
 }

@@ -3,12 +3,13 @@
 mod defaults;
 mod writer;
 mod members;
+mod resources;
 mod restart;
 mod drill;
 
-use super::Vitals;
 use serde_json::json;
 
+use super::Vitals;
 use super::{
     ArchiveSetting, BackupResource, BudgetSetting, ClaimDeletion, Completion, DataFacts,
     DatabaseOperator, FactSources, PodHints, RestoreResource, Settings, SpreadSetting, kinds,
@@ -28,6 +29,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields: resources::typed_fields,
     short_names: &["pxc", "pxcs"],
     app_names: &["percona-xtradb-cluster-operator", "pxc-operator"],
     chart: Some("pxc-operator"),

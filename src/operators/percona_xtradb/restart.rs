@@ -2,6 +2,8 @@
 
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose, has_finalizer};
+use crate::operators::percona::resources::Cluster;
+use crate::operators::typed::Typed;
 use crate::operators::{Restart, StartRule, percona};
 
 pub(super) const RESTART: Restart = Restart {
@@ -22,7 +24,7 @@ pub(super) const DELETE_CLAIMS: &[&str] = &["percona.com/delete-pxc-pvc", "delet
 
 fn secrets(resource: &Object) -> Vec<Need> {
     let default = format!("{}-secrets", resource.reference().name);
-    let name = resource.value()["spec"]["secretsName"].as_str().unwrap_or(&default);
+    let name = Cluster::of(resource.value()).secret.unwrap_or(&default);
     let is_deleted = DELETE_CLAIMS.iter().any(|finalizer| has_finalizer(resource, finalizer));
     let mut needs = vec![Need::secret(name, Purpose::Passwords, is_deleted)];
     needs.extend(percona::client_logins(resource));

@@ -25,6 +25,7 @@ const SOURCES: FactSources = FactSources {
 };
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
+    typed_fields: restart::typed_fields,
     short_names: &["pg"],
     app_names: &["postgres-operator"],
     chart: Some("postgres-operator"),

@@ -41,7 +41,7 @@ use super::objects::workload;
 use super::{Database, Group, Owner, Pod, PodId, Writer, to_u32};
 use crate::base::object::Object;
 use crate::model::inventory::backups::restore_job;
-use crate::operators::DatabaseOperator;
+use crate::operators::{DatabaseOperator, TypedField};
 pub(super) use container_summary::ContainerSummary;
 pub(crate) use engine::SafeUpgrades;
 pub(crate) use engine::engines;
@@ -78,6 +78,13 @@ pub fn families() -> impl Iterator<Item = FamilyKind> {
         kind: family.resource.name(),
         api: family.supported.api,
         newest: family.supported.newest,
+    })
+}
+
+/// Returns the fields that the operators read into structs, each with the API group of its operator and its kind.
+pub fn typed_fields() -> impl Iterator<Item = (&'static str, &'static str, Vec<TypedField>)> {
+    DatabaseOperator::all().flat_map(|operator| {
+        (operator.typed_fields)().into_iter().map(|(kind, fields)| (operator.group, kind, fields))
     })
 }
 

@@ -1,12 +1,14 @@
 //! The custom resources in the test worlds hold only what an API server would store, according to
 //! the CRDs that the database operators publish.
 
+use std::collections::BTreeMap;
 use std::fs;
 
 use firebreak::base::object::Object;
 use firebreak::base::yaml;
 use firebreak::model::inventory::families;
-use serde_json::json;
+use firebreak::model::inventory::typed_fields;
+use serde_json::{Value, json};
 
 use crate::support::source::root;
 use crate::support::spec::{OFF_SCHEMA_WORLD, sections, spec_files};
@@ -75,4 +77,50 @@ fn pruned_fields_and_wrong_types_are_violations() {
     let expected =
         [".status.observedGeneration would be pruned", ".status.sizes[] cannot be \"2\""];
     assert_eq!(violations(&schema, &value, ""), expected);
+}
+
+/// Whether a schema has a field at these steps. One that lists no properties may have any.
+fn has_field(schema: &Value, steps: &[&str]) -> bool {
+    let Some((step, rest)) = steps.split_first() else { return true };
+
+    if let Some(properties) = schema["properties"].as_object() {
+        let mut fields = properties.iter().filter(|(name, _)| *step == "*" || name == step);
+        return fields.any(|(_, field)| has_field(field, rest));
+    }
+    match [&schema["items"], &schema["additionalProperties"]]
+        .into_iter()
+        .find(|entry| entry.is_object())
+    {
+        Some(entry) => has_field(entry, rest),
+        None => schema["type"] == "object",
+    }
+}
+
+/// A misspelled key would read as absent.
+#[test]
+#[ignore = "needs upstream"]
+fn each_field_that_is_read_into_a_struct_is_in_a_crd() {
+    let schemas = schemas();
+    let mut is_found = BTreeMap::<&str, bool>::new();
+
+    for (group, kind, fields) in typed_fields() {
+        // The kinds of a plugin have a group of their own, in the same domain.
+        let (_, domain) = group.split_once('.').unwrap();
+        let of_kind = schemas.iter().filter(|(key, _)| key[0].ends_with(domain) && key[1] == kind);
+        let versions: Vec<&Value> = of_kind.map(|(_, schema)| schema).collect();
+        assert!(!versions.is_empty(), "no CRD of {kind}");
+
+        for field in fields {
+            let steps: Vec<&str> = field.pointer.split('/').skip(1).collect();
+            *is_found.entry(field.name.unwrap()).or_default() |=
+                versions.iter().any(|schema| has_field(schema, &steps));
+        }
+    }
+
+    assert!(is_found.len() > 150, "only {} fields", is_found.len());
+    is_found.retain(|_, is_found| !*is_found);
+
+    // The operator for MongoDB has added `status.snapshots` since the release whose CRDs these are.
+    let newer = "firebreak::operators::percona::resources::Snapshot.name";
+    assert_eq!(Vec::from_iter(is_found.into_keys()), [newer]);
 }
