@@ -216,6 +216,13 @@ const fn reader_with_refs(
     Reader { group, kind, read }
 }
 
+/// Whether an object declares itself as chaos, by its kind, its labels or what it runs.
+pub(crate) fn is_declared(object: &Object) -> bool {
+    is_tool_object(object)
+        || is_labelled_as_chaos(object)
+        || matches!(read(object, ReferencedObjects::NONE), Ok(Some(experiment)) if experiment.declared)
+}
+
 /// Reads a chaos object into an experiment, or returns `None` if it is not a chaos object. Objects
 /// that it refers to are looked up in `referenced`.
 ///

@@ -141,9 +141,12 @@ pub(super) fn between<'p>(
     let mut missing: Vec<&Placed> = base.iter().filter(|old| old.is_applied).collect();
     for needs_same_file in [true, false] {
         let mut places = BTreeMap::<_, Vec<Place<'_>>>::new();
-        for old in missing.iter().copied().filter(|_| !needs_same_file) {
-            places.entry(identity(&old.object)).or_default().push(Place::of(old));
+        if !needs_same_file {
+            for old in &missing {
+                places.entry(identity(&old.object)).or_default().push(Place::of(old));
+            }
         }
+
         missing.retain(|old| {
             let key = identity(&old.object);
             let namesakes = places.get(&key).map_or(&[][..], Vec::as_slice);

@@ -4,13 +4,14 @@ use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
 use super::changes::Change;
-use super::{Commit, Deployer, Finding, Judgement, Placed, World};
+use super::{Commit, Deployer, Finding, Judgement, Placed, World, unseen};
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::PolicySet;
-use crate::model::inventory::{Inventory, Origin, is_profile};
+use crate::guard::update;
+use crate::model::inventory::{Inventory, Origin, is_profile, is_rendered};
 
 /// What a revision declares for one cluster.
 pub(super) struct Declared<'d> {
@@ -72,9 +73,29 @@ impl<'c> Comparison<'c> {
                 }
                 continue;
             }
+
+            if verdicts.is_empty() && self.changes_unknown_store(old, change) {
+                judgement.unknown_stores.insert(old.object.reference().to_string());
+            }
+
             let locate = |verdict| Finding::at(place.source.clone(), verdict);
             judgement.findings.extend(verdicts.into_iter().map(locate));
         }
+    }
+
+    /// Whether the commit edits or removes something that may be a database, and that no guard has looked at.
+    fn changes_unknown_store(&self, old: &Placed, change: &Change<'_>) -> bool {
+        let object = &old.object;
+        let is_unchanged = matches!(change, Change::Kept(new) if new.object.value()["spec"] == object.value()["spec"]);
+        if is_unchanged || !unseen::may_be_store(object) || is_rendered(object) {
+            return false;
+        }
+
+        let deletion = sync_request(object, None, None);
+        let declared = self.declared.inventory();
+        !update::concerns(&deletion, declared)
+            && !update::concerns(&deletion, self.inventory())
+            && update::declared_engine(object, Some(declared)).is_none()
     }
 
     /// Returns the cluster or the snapshot, if one was given.

@@ -26,11 +26,17 @@ pub(crate) fn unprotected(inventory: &Inventory, policies: &PolicySet) -> Vec<St
 
     let mut lines = Vec::new();
     let mut unexplained = Vec::new();
-    for (_, group) in inventory.groups() {
-        let is_database = group.database.is_some() && !group.is_scratch;
-        if !is_database || selectors().any(|protects| protects.covers(group, &[], inventory)) {
-            continue;
-        }
+    let with_members = inventory.groups().map(|(_, group)| group).filter(|group| {
+        group.database.is_some()
+            && !group.is_scratch
+            && !selectors().any(|protects| protects.covers(group, &[], inventory))
+    });
+    let only_declared = inventory.declared().iter().filter(|declared| {
+        !declared.has_members
+            && !selectors().any(|protects| protects.covers_declared(declared, inventory))
+    });
+
+    for group in with_members.chain(only_declared.map(|declared| &declared.group)) {
         match selectors().find_map(|protects| protects.exception(group)) {
             Some(reason) => {
                 lines.push(format!("no policy protects {group}, which is excepted: {reason}"));
@@ -48,23 +54,6 @@ pub(crate) fn unprotected(inventory: &Inventory, policies: &PolicySet) -> Vec<St
     lines.iter().map(|line| escape_to_one_line(line)).collect()
 }
 
-/// Names the workloads of an API that no supported Kubernetes serves. No database is recognized in those.
-fn retired_workloads(objects: &[Placed]) -> Option<String> {
-    let is_retired =
-        |placed: &&Placed| placed.is_applied && placed.object.is("extensions", "Deployment");
-    let names: BTreeSet<String> = objects
-        .iter()
-        .filter(is_retired)
-        .map(|placed| placed.object.reference().to_string())
-        .collect();
-
-    names.first()?;
-    Some(format!(
-        "warning: not compared, because Kubernetes no longer serves their API version: {}; change it to apps/v1",
-        short_list(names)
-    ))
-}
-
 /// Returns the lines that say how many databases were compared, and what could not be read at the base.
 pub(super) fn of_commit(
     commit: &Commit<'_>,
@@ -77,8 +66,6 @@ pub(super) fn of_commit(
             "warning: {file} could not be read or rendered at {name}, so removals from it may be missed"
         ));
     }
-
-    lines.extend(retired_workloads(commit.after.objects));
 
     let [before, after] = [(commit.before, declared[0]), (commit.after, declared[1])]
         .map(|(revision, declared)| names_of_databases(commit, revision, declared));

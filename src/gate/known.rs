@@ -28,8 +28,8 @@ pub(crate) enum Behavior {
 impl Behavior {
     /// Returns `None` for an ordinary object.
     pub(crate) fn of(request: &Request, verdict: &Verdict) -> Option<Self> {
-        if let Some(assessed) =
-            verdict.assessment.as_ref().filter(|_| request.target.group != GROUP)
+        if let Some(assessed) = &verdict.assessment
+            && request.target.group != GROUP
         {
             return Some(Self::Faults(Box::new(assessed.experiment.clone())));
         }

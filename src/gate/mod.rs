@@ -24,15 +24,20 @@ mod weakened_world;
 mod redirected;
 mod retention;
 mod permissions;
+mod project;
 mod weakened;
 
-// Chaos, which is judged before the rest.
+// Chaos and risks, which are judged apart and then compared with the base.
+mod files;
 mod known;
 mod self_allowed;
+mod risks;
 
+// What was seen, and what was not.
+mod unseen;
 mod coverage;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::object::Object;
 use crate::base::source::SourceLocation;
@@ -41,9 +46,15 @@ pub(crate) use changes::removes_anything;
 pub(crate) use cluster_identity::ClusterIdentity;
 use comparison::{Comparison, Declared};
 pub(crate) use coverage::unprotected;
+pub(crate) use files::{
+    is_ahead_of, keep_best_informed, only_warn_of_network_policy, with_declared,
+};
 pub(crate) use known::{Behavior, Known};
 pub(crate) use placed::{Deployer, Placed, argo_sources, is_deployer, is_stand_in};
-pub(crate) use world::{AppliedPolicy, Finding, Located, Revision, World, is_missing_from};
+pub(crate) use project::ProjectEdit;
+pub(crate) use risks::{KnownRisks, fails_gate};
+pub(crate) use unseen::{InputEdit, UnreadInput};
+pub(crate) use world::{AppliedPolicy, Finding, Located, PolicyDocuments, Revision, World};
 
 /// Two revisions of a repository.
 pub(crate) struct Commit<'c> {
@@ -63,8 +74,8 @@ pub(crate) struct Commit<'c> {
     pub(crate) broken: Option<&'c str>,
     /// The place for a finding that has no file of its own.
     pub(crate) project_file: SourceLocation,
-    /// What the edits of the project file allow.
-    pub(crate) project_findings: &'c [Finding],
+    pub(crate) project: Option<ProjectEdit<'c>>,
+    pub(crate) unread_inputs: &'c [UnreadInput],
 }
 
 #[derive(Default)]
@@ -74,6 +85,10 @@ pub(crate) struct Judgement {
     pub(crate) remarks: Vec<String>,
     /// Why it is unknown whether the commit removes a database.
     pub(crate) doubt: Option<String>,
+    /// The files that keep the commit from passing, each with the reason why it was not judged.
+    pub(crate) unjudged: Vec<(String, String)>,
+    /// The changed objects that may be databases.
+    unknown_stores: BTreeSet<String>,
 }
 
 /// Returns what a commit makes worse, apart from chaos and risks.
@@ -81,11 +96,11 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
     let Commit { before, after, .. } = commit;
     let head: Vec<&Placed> = after.objects.iter().chain(commit.added_elsewhere).collect();
     let changes = changes::between(before.objects, &head);
-    let mut judgement = Judgement {
-        findings: weakened::find(commit, &changes),
-        remarks: permissions::of_annotations(before.objects, after.objects),
-        doubt: None,
-    };
+
+    let mut judgement = Judgement::default();
+    judgement.findings.extend(weakened::find(commit, &changes));
+    judgement.remarks.extend(commit.project.iter().flat_map(project::newly_accepted_risks));
+    judgement.remarks.extend(permissions::of_annotations(before.objects, after.objects));
 
     let mut by_cluster = BTreeMap::<usize, Vec<&(&Placed, Change<'_>)>>::new();
     for change in &changes {
@@ -107,13 +122,19 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
             comparison.judge(changes, &mut judgement);
         }
     }
+
+    let removed_secrets = removals::removed_secrets(&changes);
     for (cluster, declared) in &declared_after {
         removals::find_replaceable(commit, *cluster, declared, &mut judgement);
-        removals::find_lost_secrets(commit, *cluster, declared, &changes, &mut judgement);
+        removals::find_lost_secrets(commit, *cluster, declared, &removed_secrets, &mut judgement);
     }
 
     judgement.remove_repeated();
+    judgement.findings.extend(project::hidden_change(commit));
+
+    judgement.remarks.extend(unseen::unknown_stores(&judgement));
     judgement.remarks.extend(coverage::of_commit(commit, [&declared_before, &declared_after]));
+    unseen::judge_unread(commit.unread_inputs, &mut judgement);
     judgement
 }
 

@@ -16,7 +16,7 @@ use crate::guard::update::{CONFIRM_UPDATE, CONFIRM_VERSION};
 use crate::model::inventory::ACCEPT_RISK;
 
 fn exemptions<'w>(worlds: &'w [World<'w>]) -> impl Iterator<Item = &'w Located<'w>> {
-    let written = worlds.iter().flat_map(|world| &world.written);
+    let written = worlds.iter().flat_map(|world| &world.documents.written);
     written.filter(|(object, _)| object.is(GROUP, EXEMPTION))
 }
 

@@ -116,9 +116,11 @@ impl Comparison<'_> {
         };
 
         let suspicion = |remedy: &str| {
-            let engine = chart_engine(chart, values)
-                .filter(|_| release.pruning(&old.object, None) != Pruning::Never);
-            let violation = engine.map(|engine| Violation {
+            if release.pruning(&old.object, None) == Pruning::Never {
+                return Vec::new();
+            }
+
+            let violation = chart_engine(chart, values).map(|engine| Violation {
                 message: format!(
                     "{}; that uninstalls the chart {chart}, and may destroy its {engine} database",
                     removal.cause()
@@ -249,12 +251,25 @@ fn replacement(new: &Placed, inventory: &Inventory) -> Option<Finding> {
     Some(Finding::of(new.source.clone(), &new.object, violation))
 }
 
+/// Returns the objects that a sync deletes and that are or make a Secret, each with the name of that.
+pub(super) fn removed_secrets<'p>(
+    changes: &[(&'p Placed, Change<'_>)],
+) -> Vec<(&'p Placed, &'p str)> {
+    let mut removed = Vec::new();
+    for (old, change) in changes {
+        if matches!(change, Change::Removed(removal) if removal.pruning != Pruning::Never) {
+            removed.extend(declared_secret_name(&old.object).map(|secret| (*old, secret)));
+        }
+    }
+    removed
+}
+
 /// Reports each database of a cluster whose backups need a Secret that the commit removes.
 pub(super) fn find_lost_secrets(
     commit: &Commit<'_>,
     cluster: usize,
     declared: &Declared<'_>,
-    changes: &[(&Placed, Change<'_>)],
+    removed_secrets: &[(&Placed, &str)],
     judgement: &mut Judgement,
 ) {
     // The Secret may be in the input that can no longer be read.
@@ -264,15 +279,14 @@ pub(super) fn find_lost_secrets(
     let Some(world) = commit.world_after(cluster) else { return };
 
     let mut seen = BTreeSet::new();
-    for (old, change) in changes {
-        let Change::Removed(removal) = change else { continue };
-        let Some(secret) = declared_secret_name(&old.object) else { continue };
+    for &(old, secret) in removed_secrets {
+        if !commit.was_in(old, world) {
+            continue;
+        }
+
         let namespace = &old.object.reference().namespace;
         let inventory = declared.inventory();
-        if removal.pruning == Pruning::Never
-            || inventory.declared_secret(namespace, secret).is_some()
-            || !commit.was_in(old, world)
-        {
+        if inventory.declared_secret(namespace, secret).is_some() {
             continue;
         }
 

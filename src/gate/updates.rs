@@ -7,7 +7,7 @@ use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::guard::case::{Author, Case};
 use crate::guard::deletion::may_hold_data;
-use crate::guard::judge::Verdict;
+use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::{Enforcement, PolicySet};
 use crate::guard::update::{self, Harm};
 use crate::model::inventory::{Inventory, RELEASE_CONTENTS, is_rendered};
@@ -31,6 +31,11 @@ impl Comparison<'_> {
             }
         } else if is_edited && update::may_harm(&old.object) {
             verdicts.extend(self.judge_harms(&request()));
+        }
+
+        // The webhook answers once, so an object that one guard denies is not also shown as allowed.
+        if verdicts.iter().any(|verdict| verdict.decision == Decision::Deny) {
+            verdicts.retain(|verdict| verdict.decision == Decision::Deny);
         }
         verdicts
     }

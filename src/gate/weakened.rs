@@ -1,16 +1,14 @@
 //! Finds what a change weakens: a policy, the installation, the world or the retention of backups. Each later change
 //! would be judged by the result, so an edit counts unless it is known to allow no more.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::changes::Change;
-use super::weakened_policies::{self, WeakenedPolicy, as_enforced, with_reason};
+use super::weakened_policies::{self, WeakenedPolicy, with_reason};
 use super::world::counterparts;
-use super::{Commit, Finding, Located, Placed, Revision, World};
-use super::{permissions, redirected, retention, weakened_installation, weakened_world};
+use super::{Commit, Finding, Placed, Revision, World};
+use super::{permissions, project, redirected, retention, weakened_installation, weakened_world};
 use crate::api::policy::{GROUP, POLICY};
-use crate::base::object::Object;
-use crate::base::source::{PolicySource, SourceLocation};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 
 pub(super) fn find(commit: &Commit<'_>, changes: &[(&Placed, Change<'_>)]) -> Vec<Finding> {
@@ -31,69 +29,27 @@ pub(super) fn find(commit: &Commit<'_>, changes: &[(&Placed, Change<'_>)]) -> Ve
     found.extend(of_backup_defaults(&pairs));
     found.extend(without_readable_base(before, after));
     found.extend(permissions::wider_exemptions(&before.worlds, &after.worlds));
-    found.extend_from_slice(commit.project_findings);
+    found.extend(project::weakenings(commit));
     apply_project_reason(commit, &mut found);
     found
 }
 
 fn of_policies(commit: &Commit<'_>, pairs: &[(&World<'_>, &World<'_>)]) -> Vec<Finding> {
-    let mut policies = Vec::new();
-    for (before, after) in pairs {
-        policies.extend(weakened_policies::find(&before.written, &after.written));
-    }
-    if !commit.has_failures {
-        policies
-            .extend(weakened_policies::as_deployed(commit.before.objects, commit.after.objects));
-    }
-    for (before, after) in pairs {
-        policies.extend(of_applied(before, after));
-        policies.extend(of_drafts(before, after));
-    }
+    let clusters: Vec<_> =
+        pairs.iter().map(|(before, after)| [&before.documents, &after.documents]).collect();
 
-    let mut names = BTreeSet::new();
-    policies.retain(|policy| names.insert((policy.name().to_owned(), policy.reason.clone())));
+    // A policy may only seem to be gone while an input cannot be read.
+    let deployed = if commit.has_failures {
+        [&[][..]; 2]
+    } else {
+        [commit.before.objects, commit.after.objects]
+    };
+
     let report = |weakened: WeakenedPolicy| {
         let violation = weakened.violation(Enforcement::Deny);
         Finding::of(weakened.source, &weakened.policy, violation)
     };
-    policies.into_iter().map(report).collect()
-}
-
-/// Compares the policies that apply, with those of the snapshot and the built-in ones.
-fn of_applied(before: &World<'_>, after: &World<'_>) -> Vec<WeakenedPolicy> {
-    let [old, new]: [Vec<Located<'_>>; 2] = [&before.applied, &after.applied]
-        .map(|applied| applied.iter().map(|policy| policy.located.clone()).collect());
-
-    let mut found = weakened_policies::find(&old, &new);
-    for weakened in &mut found {
-        let earlier = before.applied.iter().find(|old| *old.located.0 == weakened.policy);
-        weakened.fate = match earlier.map(|old| old.source) {
-            Some(PolicySource::BuiltIn) => "is built in, and no longer applies",
-            Some(PolicySource::Cluster) => "of the snapshot no longer applies",
-            Some(PolicySource::Named | PolicySource::Repository) | None => "no longer applies",
-        };
-    }
-    found
-}
-
-/// Compares the drafts of the built-in policies as if they were enforced. Otherwise one could be relaxed in Audit
-/// mode and then enforced, and the cluster would allow more than the gate without anyone giving a reason.
-fn of_drafts(before: &World<'_>, after: &World<'_>) -> Vec<WeakenedPolicy> {
-    let [old, new] = [&before.written, &after.written].map(|written| {
-        let drafts = written.iter().filter(|(object, _)| {
-            object.is(GROUP, POLICY) && after.unrelaxed.contains(&object.reference().name)
-        });
-        let enforced = drafts.map(|(object, source)| (as_enforced(object), source.clone()));
-        enforced.collect::<Vec<(Object, SourceLocation)>>()
-    });
-    if new.is_empty() {
-        // The laxer policy is in the snapshot, which is compared apart.
-        return Vec::new();
-    }
-
-    let [old, new]: [Vec<Located<'_>>; 2] = [&old, &new]
-        .map(|drafts| drafts.iter().map(|(object, source)| (object, source.clone())).collect());
-    weakened_policies::find(&old, &new)
+    weakened_policies::between(&clusters, deployed).into_iter().map(report).collect()
 }
 
 fn of_retention(changes: &[(&Placed, Change<'_>)]) -> Vec<Finding> {
@@ -113,9 +69,13 @@ fn of_retention(changes: &[(&Placed, Change<'_>)]) -> Vec<Finding> {
 fn of_backup_defaults(pairs: &[(&World<'_>, &World<'_>)]) -> Vec<Finding> {
     let mut found = Vec::new();
     for (before, after) in pairs {
-        let earlier: BTreeMap<_, _> =
-            before.written.iter().map(|(object, _)| (object.reference(), *object)).collect();
-        for new in &after.written {
+        let earlier: BTreeMap<_, _> = before
+            .documents
+            .written
+            .iter()
+            .map(|(object, _)| (object.reference(), *object))
+            .collect();
+        for new in &after.documents.written {
             found.extend(
                 earlier.get(new.0.reference()).and_then(|old| retention::shortened(old, new)),
             );
@@ -129,7 +89,7 @@ fn without_readable_base(before: &Revision<'_>, after: &Revision<'_>) -> Vec<Fin
     let mut unread_files = before.unread.clone();
 
     let mut found = Vec::new();
-    for (object, source) in after.worlds.iter().flat_map(|world| &world.written) {
+    for (object, source) in after.worlds.iter().flat_map(|world| &world.documents.written) {
         // One finding for each file is enough, however many policies and clusters it has.
         if !object.is(GROUP, POLICY) || !unread_files.remove(source.file.as_str()) {
             continue;

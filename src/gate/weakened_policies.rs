@@ -3,12 +3,12 @@
 
 use std::collections::BTreeSet;
 
-use super::{Located, Placed};
+use super::{Located, Placed, PolicyDocuments};
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::advice::Advice;
 use crate::base::object::Object;
-use crate::base::source::SourceLocation;
-use crate::guard::policy::{Enforcement, Reason, Violation, weakening};
+use crate::base::source::{PolicySource, SourceLocation};
+use crate::guard::policy::{Enforcement, Reason, Violation, built_in_policy, weakening};
 
 /// Number of changes that a message names.
 const MAX_CHANGES: usize = 6;
@@ -99,7 +99,71 @@ pub(crate) fn with_reason(violation: Violation, reason: Option<&str>) -> Violati
     }
 }
 
-pub(crate) fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {
+/// Returns what a change weakens. `clusters` has the policies of each cluster, and `deployed` all objects, both before
+/// and after.
+pub(crate) fn between(
+    clusters: &[[&PolicyDocuments<'_>; 2]],
+    deployed: [&[Placed]; 2],
+) -> Vec<WeakenedPolicy> {
+    let mut found = Vec::new();
+    for [before, after] in clusters {
+        found.extend(find(&before.written, &after.written));
+    }
+    found.extend(as_deployed(deployed[0], deployed[1]));
+    for [before, after] in clusters {
+        found.extend(of_applied(before, after));
+        found.extend(of_replacements(before, after));
+    }
+
+    let mut names = BTreeSet::new();
+    found.retain(|policy| names.insert((policy.name().to_owned(), policy.reason.clone())));
+    found
+}
+
+/// Compares the policies that apply, with those of the snapshot and the built-in ones.
+fn of_applied(before: &PolicyDocuments<'_>, after: &PolicyDocuments<'_>) -> Vec<WeakenedPolicy> {
+    let [old, new]: [Vec<Located<'_>>; 2] = [&before.applied, &after.applied]
+        .map(|applied| applied.iter().map(|policy| policy.located.clone()).collect());
+
+    let mut found = find(&old, &new);
+    for weakened in &mut found {
+        let earlier = before.applied.iter().find(|old| *old.located.0 == weakened.policy);
+        weakened.fate = match earlier.map(|old| old.source) {
+            Some(PolicySource::BuiltIn) => "is built in, and no longer applies",
+            Some(PolicySource::Cluster) => "of the snapshot no longer applies",
+            Some(PolicySource::Named | PolicySource::Repository) | None => "no longer applies",
+        };
+    }
+    found
+}
+
+/// Compares each policy that has the name of a built-in one with the policy that it replaces in a cluster. The gate
+/// goes on applying the built-in one, but the cluster does not.
+fn of_replacements(
+    before: &PolicyDocuments<'_>,
+    after: &PolicyDocuments<'_>,
+) -> Vec<WeakenedPolicy> {
+    let mut found = Vec::new();
+    for (policy, source) in after.written.iter().filter(|(object, _)| object.is(GROUP, POLICY)) {
+        let name = &policy.reference().name;
+        let Some(built_in) = built_in_policy(name) else { continue };
+
+        let of_cluster = before.applied.iter().filter(|old| old.source == PolicySource::Cluster);
+        let mut earlier = before.written.iter().chain(of_cluster.map(|old| &old.located));
+        let replaced = earlier
+            .find(|(old, _)| old.is(GROUP, POLICY) && old.reference().name == *name)
+            .map_or(built_in, |(old, _)| old);
+
+        // Otherwise a policy could be relaxed in Audit mode, and then enforced without a reason.
+        let [old, new] = [replaced, policy].map(as_enforced);
+        if old != new && !weakening::find(&[built_in], &[&new]).is_empty() {
+            found.extend(find(&[(&old, source.clone())], &[(&new, source.clone())]));
+        }
+    }
+    found
+}
+
+fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {
     let old: Vec<&Object> = before.iter().map(|(object, _)| *object).collect();
     let new: Vec<&Object> = after.iter().map(|(object, _)| *object).collect();
     let denies = |policy: &Object| {
@@ -127,7 +191,7 @@ pub(crate) fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<Weakene
 }
 
 /// Compares the policies as deployers apply them, each copy by itself.
-pub(crate) fn as_deployed(base: &[Placed], head: &[Placed]) -> Vec<WeakenedPolicy> {
+fn as_deployed(base: &[Placed], head: &[Placed]) -> Vec<WeakenedPolicy> {
     fn deployed(all: &[Placed]) -> Vec<&Placed> {
         let is_own = |object: &Object| object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION);
         all.iter().filter(|placed| placed.deployer.is_some() && is_own(&placed.object)).collect()

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 
 use serde_json::json;
 
+use super::files::is_missing_from;
 use super::weakened_policies::{RELAXED_BECAUSE, with_reason};
-use super::{Commit, Finding, World, is_missing_from};
+use super::{Commit, Finding, World};
 use crate::api::policy::edition::effective_spec;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::object::{Object, api_version, short_list};
@@ -97,7 +98,7 @@ impl<'w> Worlds<'w> {
             opt_ins: Vec::new(),
             expressions: String::new(),
         };
-        let applied = base.applied.iter().map(|applied| applied.located.0);
+        let applied = base.documents.applied.iter().map(|applied| applied.located.0);
         for policy in applied.filter(|object| object.is(GROUP, POLICY)) {
             let spec = effective_spec(policy);
             let opt_in = ["label", "value"].map(|field| spec["limits"]["optIn"][field].as_str());

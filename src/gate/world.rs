@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use super::{Behavior, ClusterIdentity, Placed};
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
 use crate::base::source::{PolicySource, SourceLocation};
 use crate::guard::judge::{Decision, Gap, Verdict};
 use crate::guard::policy::{PolicySet, Violation};
-use crate::model::inventory::{Group, Inventory};
+use crate::model::inventory::Inventory;
 
 /// A policy or an Exemption, and where it was found.
 pub(crate) type Located<'o> = (&'o Object, SourceLocation);
@@ -21,6 +21,14 @@ pub(crate) struct AppliedPolicy<'w> {
     pub(crate) source: PolicySource,
 }
 
+/// The policies of one cluster, as objects.
+#[derive(Default)]
+pub(crate) struct PolicyDocuments<'w> {
+    pub(crate) applied: Vec<AppliedPolicy<'w>>,
+    /// The policies, Exemptions and BackupDefaults that are named or among the files, whether or not they apply.
+    pub(crate) written: Vec<Located<'w>>,
+}
+
 /// One cluster in one revision.
 pub(crate) struct World<'w> {
     pub(crate) identity: &'w ClusterIdentity,
@@ -28,12 +36,7 @@ pub(crate) struct World<'w> {
     /// The world of the files alone, if they declare a database that a given cluster lacks.
     pub(crate) declared: Option<&'w Inventory>,
     pub(crate) policies: &'w PolicySet,
-    /// The objects of those policies.
-    pub(crate) applied: Vec<AppliedPolicy<'w>>,
-    /// The policies, Exemptions and BackupDefaults that are named or among the files, whether or not they apply.
-    pub(crate) written: Vec<Located<'w>>,
-    /// The names of the built-in policies that apply although a policy of their name tries to relax them.
-    pub(crate) unrelaxed: &'w [String],
+    pub(crate) documents: PolicyDocuments<'w>,
     /// The verdicts on its objects, each by itself.
     pub(crate) verdicts: &'w [Finding],
     pub(crate) now: Timestamp,
@@ -75,6 +78,11 @@ impl Finding {
     /// Returns a finding with one violation that depends on no policy.
     pub(crate) fn of(source: SourceLocation, object: &Object, violation: Violation) -> Self {
         Self::at(source, verdict_with(object, violation))
+    }
+
+    /// Returns what tells its object from all others of a repository.
+    pub(crate) fn place(&self) -> (String, usize, ObjectRef) {
+        (self.source.file.clone(), self.source.line, self.verdict.subject.clone())
     }
 
     pub(crate) fn is_unjudged(&self) -> bool {
@@ -120,12 +128,4 @@ pub(super) fn counterparts<'o, 'w>(
     // Variants of one cluster have one name, and keep their order.
     let earlier = worlds[..position].iter().filter(|other| other.identity.is_namesake(identity));
     vec![found.get(earlier.count()).unwrap_or(&found[0])]
-}
-
-/// Whether a group of another world is a database that a cluster does not show as one.
-pub(crate) fn is_missing_from(cluster: &Inventory, group: &Group) -> bool {
-    let mut others = cluster.groups_in(&group.namespace);
-    group.database.is_some()
-        && !others
-            .any(|(_, other)| other.resource() == group.resource() && other.database.is_some())
 }

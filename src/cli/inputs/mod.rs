@@ -47,8 +47,8 @@ use crate::chaos;
 use crate::cli::inputs::location::InputFailure;
 use crate::cluster::k8s::review;
 use crate::gate::is_stand_in;
-use crate::gate::{ClusterIdentity, is_missing_from};
-use crate::model::inventory::{Group, Inventory, Origin};
+use crate::gate::{ClusterIdentity, is_ahead_of};
+use crate::model::inventory::{Inventory, Origin};
 use cluster::{ClusterArgs, split_with_profiles};
 use databases::BackupContextSource;
 use live::LiveClusterState;
@@ -320,18 +320,6 @@ fn declared_world(
     let (declared, _) = split_with_profiles(&mut inputs.clone(), Origin::Manifests, profiles);
     let has_more = declared.groups().any(|(_, group)| is_ahead_of(cluster, group));
     has_more.then_some(declared)
-}
-
-/// Whether files declare a database that a cluster lacks, or that will have fewer members than it has there.
-pub(crate) fn is_ahead_of(cluster: &Inventory, declared: &Group) -> bool {
-    let is_larger = |other: &Group| {
-        other.resource() == declared.resource()
-            && other.unit == declared.unit
-            && other.size > declared.size
-    };
-    is_missing_from(cluster, declared)
-        || declared.database.is_some()
-            && cluster.groups_in(&declared.namespace).any(|(_, other)| is_larger(other))
 }
 
 fn backup_context(inputs: &ManifestSet, world: &ManifestSet) -> BackupContextSource {

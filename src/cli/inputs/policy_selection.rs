@@ -25,7 +25,7 @@ pub(crate) struct PolicySelection {
     pub(crate) origin: PolicyOrigin,
     backup_defaults: Vec<Object>,
     /// The names of the built-in policies that apply although a policy of their name tries to relax them.
-    pub(crate) unrelaxed: Vec<String>,
+    unrelaxed: Vec<String>,
 }
 
 impl PolicySelection {

@@ -9,6 +9,7 @@ use crate::base::object::{Field, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
 use crate::base::selector_text::{read_namespaces, read_valid};
 use crate::model::assessment::ephemeral_engine;
+use crate::model::inventory::Declared;
 use crate::model::inventory::{
     EmptyWorkload, FamilyKind, Group, Inventory, Namespace, Pod, PodId, by_image, families,
     shipped_profiles,
@@ -145,6 +146,14 @@ impl ProtectedSelector {
             && labels.as_ref().is_none_or(|it| self.pods.matches(it))
     }
 
+    /// Like [`Self::covers`], for a database of which only the declaration is known. Its pods could have any labels.
+    pub(crate) fn covers_declared(&self, declared: &Declared, inventory: &Inventory) -> bool {
+        let group = &declared.group;
+        self.exception(group).is_none()
+            && self.covers_engine(group, Some(&declared.engine))
+            && self.covers_namespace(inventory.namespace(&group.namespace))
+    }
+
     /// A namespace that is not in the inventory could have any labels, so every policy covers it.
     /// If only its pods were observed, only its name label is known.
     pub(crate) fn covers_namespace(&self, namespace: Option<&Namespace>) -> bool {
@@ -185,13 +194,18 @@ impl ProtectedSelector {
         if self.exception(group).is_some() {
             return false;
         }
-        let Some(kinds) = &self.databases else {
+        if self.databases.is_none() {
             return true;
-        };
-        let own = group.database.as_ref().map(|database| database.engine.as_str());
-        let Some(own) = own.or_else(|| ephemeral_engine(inventory, group)) else {
-            return false;
-        };
+        }
+
+        let engine = group.database.as_ref().map(|database| database.engine.as_str());
+        self.covers_engine(group, engine.or_else(|| ephemeral_engine(inventory, group)))
+    }
+
+    fn covers_engine(&self, group: &Group, engine: Option<&str>) -> bool {
+        let Some(kinds) = &self.databases else { return true };
+        let Some(own) = engine else { return false };
+
         let named = |kind: &String| kind == "*" || group.has_kind(kind) || own == kind;
         let is_variant = |engine: &String| {
             let rest = own.strip_prefix(engine.as_str());

@@ -18,6 +18,14 @@ use crate::support::world::World;
 
 const PAGE: &str = "docs/reference/output-formats.md";
 
+/// Replaces the built-in policy with one that denies nothing, so that only the policy under review decides.
+const OPEN_BASELINE: &str = "---
+apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: baseline}
+spec: {protects: {namespaces: [elsewhere]}}
+";
+
 /// Returns the policy with these limits.
 fn policy(limits: &str) -> String {
     POLICY.replace("maxSharePercent: 25, respectBudgets: true", limits)
@@ -28,6 +36,8 @@ fn versions(before: &str, after: &str) -> TempDir {
     TempDir::with(&[
         ("old/policy.yaml", before),
         ("new/policy.yaml", after),
+        ("old/baseline.yaml", OPEN_BASELINE),
+        ("new/baseline.yaml", OPEN_BASELINE),
         ("world/ledger.yaml", LEDGER),
         ("chaos/half.yaml", &kill_half()),
         ("chaos/one.yaml", &kill_one()),
@@ -92,6 +102,15 @@ old to new: 3 compared: 1 newly denied, 1 newly allowed, 1 with different reason
 ";
     assert_eq!(ended.out, expected);
     assert_eq!((ended.code, ended.err.as_str()), (Some(1), ""));
+}
+
+#[test]
+fn policy_that_replaces_a_built_in_one_is_compared_with_that() {
+    let narrow = policy("maxDuration: 10h");
+    let dir = versions(&narrow, &narrow);
+    fs::remove_file(dir.path().join("old/baseline.yaml")).unwrap();
+
+    assert_output(&review(&dir, &[]), 1, &["PodChaos payments/kill-half is newly allowed"]);
 }
 
 #[test]
@@ -167,6 +186,7 @@ fn commit(dir: &TempDir) {
 fn git_revisions_compare_with_each_other_and_the_work_tree() {
     let dir = TempDir::with(&[
         ("policies/policy.yaml", &policy("maxPods: 1")),
+        ("policies/baseline.yaml", OPEN_BASELINE),
         ("chart/templates/a.yaml", "{{ if .Values.x }}\na: [\n{{ end }}\n"),
         ("chaos/half.yaml", &kill_half()),
         ("world.yaml", LEDGER),
@@ -323,8 +343,8 @@ async fn cluster_experiments_are_compared_once_each_as_applied() {
         kubeconfig(&read_only_api(&World::from_objects(&objects)).listen().await).to_string();
     let dir = TempDir::with(&[
         ("kubeconfig", &config),
-        ("old.yaml", &policy("maxPods: 1")),
-        ("new.yaml", &policy("maxPods: 0")),
+        ("old.yaml", &(policy("maxPods: 1") + OPEN_BASELINE)),
+        ("new.yaml", &(policy("maxPods: 0") + OPEN_BASELINE)),
     ]);
     for object in &live_experiments() {
         let name = format!("world/{}.json", object.reference().name);

@@ -34,12 +34,10 @@ impl Exclusions {
         files.filter(|file| self.hide(file) && is_manifest(file)).collect()
     }
 
-    pub(super) fn list<'f>(&self, files: impl IntoIterator<Item = &'f PathBuf>) -> String {
-        short_list(
-            files
-                .into_iter()
-                .map(|file| file.strip_prefix(&self.dir).unwrap_or(file).display().to_string()),
-        )
+    /// Returns the paths of files as the patterns see them.
+    pub(super) fn names<'f>(&self, files: impl IntoIterator<Item = &'f PathBuf>) -> Vec<String> {
+        let relative = files.into_iter().map(|file| file.strip_prefix(&self.dir).unwrap_or(file));
+        relative.map(|file| file.display().to_string()).collect()
     }
 }
 
@@ -64,6 +62,6 @@ pub(super) fn summary(project: &Project) -> anyhow::Result<Option<String>> {
     Ok(Some(format!(
         "excluded by the project file, and so not checked ({}): {}",
         hidden.len(),
-        exclusions.list(&hidden)
+        short_list(exclusions.names(&hidden))
     )))
 }

@@ -20,7 +20,8 @@ use crate::cli::inputs::policy_candidates::Candidate;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::footer;
 use crate::gate::{
-    self, AppliedPolicy, ClusterIdentity, Commit, Judgement, Known, Placed, Revision, World,
+    self, AppliedPolicy, ClusterIdentity, Commit, Judgement, Known, Placed, PolicyDocuments,
+    Revision, World,
 };
 
 /// The base revision, and its verdicts under its own policies.
@@ -137,9 +138,10 @@ impl<'g> Gate<'g> {
             inventory: &cluster.loaded.inventory,
             declared: cluster.declared.as_ref(),
             policies: &cluster.rules.set,
-            applied: cluster.selection.applied().map(applied).collect(),
-            written: written.map(|manifest| (&manifest.object, locate(manifest))).collect(),
-            unrelaxed: &cluster.selection.unrelaxed,
+            documents: PolicyDocuments {
+                applied: cluster.selection.applied().map(applied).collect(),
+                written: written.map(|manifest| (&manifest.object, locate(manifest))).collect(),
+            },
             verdicts: &cluster.judged,
             now: cluster.loaded.now,
         }
@@ -187,14 +189,19 @@ impl<'g> Gate<'g> {
         let mut output = CheckOutput::of(clusters, objects);
         output.add_findings(judgement.findings);
         output.loaded.failures.extend(doubt);
+        for (file, message) in judgement.unjudged {
+            let failures = &mut output.loaded.failures;
+            if failures.iter().all(|failure| failure.file != file) {
+                failures.push(InputFailure::at(SourceLocation::without_line(&file), message));
+            }
+        }
 
         let name = &self.base.checkout.name;
         output.notes.extend(self.base.lag_note());
-        output.remarks.extend(self.remarks.iter().cloned().chain(self.newly_accepted_risks()));
+        output.remarks.extend(self.remarks.iter().cloned());
         output.remarks.extend(footer::known_line(name, old.len()));
         output.remarks.extend(risks.remarks.clone());
         output.remarks.extend(judgement.remarks);
-        self.report_unread(&mut output)?;
         output.risks = Some(risks);
         output.base = Some(name.clone());
         Ok(output)
@@ -260,13 +267,10 @@ impl<'g> Gate<'g> {
             has_failures: !failures.is_empty(),
             broken,
             project_file: self.project_location(),
-            project_findings: &self.weakened_project()?,
+            project: self.project_edit()?,
+            unread_inputs: &self.unread_inputs(objects)?,
         });
 
-        if let Some(hidden) = self.hidden_changes()? {
-            judgement.findings.retain(|other| other.verdict.subject != hidden.verdict.subject);
-            judgement.findings.push(hidden);
-        }
         let doubt = broken.zip(judgement.doubt.take()).map(|(file, doubt)| {
             InputFailure::at(SourceLocation { file: file.to_owned(), line: 1 }, doubt)
         });

@@ -15,16 +15,12 @@ use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::cli::inputs::policies::PolicyOverride;
 use crate::cli::inputs::policy_selection::PolicySelection;
-use crate::cli::inputs::repository::recognize::is_chaos_or_policy;
 use crate::cli::inputs::time::FileTime;
-use crate::cli::inputs::{ClusterInputs, InputRequest, LoadedInputs, is_ahead_of};
+use crate::cli::inputs::{ClusterInputs, InputRequest, LoadedInputs};
 use crate::cli::report::backup_defaults;
 use crate::cluster::k8s::probe_secrets;
-use crate::gate::unprotected;
-use crate::gate::{Behavior, Finding};
-use crate::guard::judge::{Decision, Verdict};
-use crate::guard::policy::Reason;
-use crate::model::inventory::Inventory;
+use crate::gate::{Behavior, Finding, only_warn_of_network_policy, unprotected, with_declared};
+use crate::guard::judge::Verdict;
 use crate::run::logins;
 
 /// The objects that exist in a cluster, and are not about to be applied. None of them is a database.
@@ -137,57 +133,6 @@ impl VerdictArgs {
         let lookup =
             async |client| probe_secrets::missing(&client, object, &loaded.inventory).await;
         cluster.live.with_client(lookup).unwrap_or_default()
-    }
-}
-
-/// Returns the verdict in the world of the inputs, if it is worse for a database that only they have, or that they shrink.
-/// A snapshot that is older than a database must not hide it.
-fn with_declared(
-    in_cluster: Verdict,
-    mut own: Verdict,
-    declared: &Inventory,
-    cluster: &Inventory,
-) -> Verdict {
-    let is_ahead = |group| is_ahead_of(cluster, declared.group(group));
-    let mut impacts = own.assessment.iter().flat_map(|assessed| &assessed.blast.impacts);
-    let Some(impact) = impacts.find(|impact| is_ahead(impact.group)) else {
-        return in_cluster;
-    };
-    let database = declared.group(impact.group);
-    let mut violations = std::mem::take(&mut own.violations);
-    violations.retain(|violation| violation.group.is_none_or(is_ahead));
-    own.set_violations(violations);
-    // That the cluster has no target for it is no finding, if the files bring one.
-    let lacks_only_targets =
-        in_cluster.assessment.iter().all(|assessed| assessed.blast.candidates.is_empty())
-            && in_cluster.violations.iter().all(|violation| violation.reason == Reason::NoTarget);
-    if own.decision <= in_cluster.decision && !lacks_only_targets {
-        return in_cluster;
-    }
-    // The ids of these groups would mean others in the cluster.
-    own.assessment.iter_mut().for_each(|assessed| assessed.blast.impacts.clear());
-    own.violations.iter_mut().for_each(|violation| violation.group = None);
-    own.warnings.push(
-        format!(
-            "the cluster lacks {database} as the files declare it, so it was judged by the files"
-        )
-        .into(),
-    );
-    own
-}
-
-/// Turns the denial of a NetworkPolicy that does not declare itself as chaos into warnings. Files show neither all
-/// labels of the pods nor the other NetworkPolicies of a cluster, so no cut is certain.
-fn only_warn_of_network_policy(verdict: &mut Verdict, request: &Request) {
-    let is_ordinary = request.object.as_ref().is_some_and(|object| {
-        object.is("networking.k8s.io", "NetworkPolicy") && !is_chaos_or_policy(object)
-    });
-    if is_ordinary && verdict.decision == Decision::Deny {
-        verdict.decision = Decision::Warn;
-        verdict.suggestion = None;
-        for violation in verdict.violations.drain(..) {
-            verdict.warnings.push(Advice::from(violation.message).and(violation.remedy));
-        }
     }
 }
 

@@ -5,54 +5,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::NOT_EVALUATED;
 use super::verdicts::{CheckOutput, ClusterVerdicts};
 use crate::base::advice::{Command, Destination};
-use crate::base::object::{ObjectRef, short_list};
+use crate::base::object::short_list;
 use crate::base::source::PolicySource;
 use crate::cli::inputs::location::{InputFailure, PolicyOrigin};
 use crate::cli::inputs::policy_selection::PolicySelection;
 use crate::cli::inputs::repository::RepositoryObjects;
 use crate::cli::report::backup_defaults::BackupPreview;
 use crate::cli::terminal::sanitize::print_diagnostic;
-use crate::gate::Finding;
-use crate::guard::judge::Decision;
+use crate::gate::{self, Finding};
 
-fn place(judged: &Finding) -> (String, usize, ObjectRef) {
-    (judged.source.file.clone(), judged.source.line, judged.verdict.subject.clone())
-}
-
-/// Drops the verdicts on an object in the clusters that lack its targets, if another has them. A cluster that nothing
-/// deploys counts only if no other has them.
+/// Keeps the verdict on each object only in the clusters that know most about it.
 pub(super) fn keep_best_informed(clusters: &mut [ClusterVerdicts]) {
-    if clusters.len() == 1 {
-        return;
-    }
-    let all = clusters.iter().flat_map(|cluster| &cluster.judged);
-    let fully_judged: BTreeSet<_> = all.filter(|judged| !judged.is_unjudged()).map(place).collect();
-    for judged in clusters.iter_mut().flat_map(|cluster| &mut cluster.judged) {
-        if judged.failing_gap().is_some() && fully_judged.contains(&place(judged)) {
-            judged.verdict.gap = None;
-        }
-    }
-    let mut best = BTreeMap::new();
-    for cluster in &*clusters {
-        for judged in &cluster.judged {
-            let rank = (judged.verdict.lacks_pods(), cluster.identity.is_manual);
-            let known = best.entry(place(judged)).or_insert(rank);
-            *known = rank.min(*known);
-        }
-    }
-    for cluster in clusters {
-        let identity = &cluster.identity;
-        cluster.judged.retain(|judged| {
-            // An overlay may have made it worse for its own cluster.
-            let subject = &judged.verdict.subject;
-            let is_own_denial = judged.verdict.decision == Decision::Deny
-                && !identity.is_manual
-                && identity.is_specific(&subject.namespace, &subject.name);
-            is_own_denial
-                || best.get(&place(judged))
-                    == Some(&(judged.verdict.lacks_pods(), identity.is_manual))
-        });
-    }
+    let mut verdicts: Vec<_> =
+        clusters.iter_mut().map(|cluster| (&cluster.identity, &mut cluster.judged)).collect();
+    gate::keep_best_informed(&mut verdicts);
 }
 
 fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<Finding> {
@@ -70,7 +36,7 @@ fn merge_verdicts(clusters: &mut [ClusterVerdicts]) -> Vec<Finding> {
             let messages: Vec<_> = verdict.violations.iter().map(|it| &it.message).collect();
             let lists = (&verdict.warnings, &verdict.headline, messages);
             let said = format!("{} {lists:?}", verdict.explain());
-            let (_, names) = all.entry((place(&judged), said)).or_insert((judged, Vec::new()));
+            let (_, names) = all.entry((judged.place(), said)).or_insert((judged, Vec::new()));
             names.push(cluster.identity.label());
         }
     }

@@ -13,7 +13,7 @@ mod base;
 mod gate;
 mod old_findings;
 mod unread;
-mod weakened_project;
+mod project_edit;
 
 use std::io::Write;
 use std::path::PathBuf;

@@ -1,11 +1,10 @@
-//! Says which inputs a comparison could not read, and fails if the change touches one that may hold a database.
+//! Finds the inputs that a comparison could not read, and whether the change touches them.
 
 use super::gate::Gate;
-use super::verdicts::CheckOutput;
-use crate::base::object::short_list;
-use crate::base::source::SourceLocation;
 use crate::cli::inputs::location::InputFailure;
 use crate::cli::inputs::repository::RepositoryObjects;
+use crate::cli::inputs::repository::unrendered::Unrendered;
+use crate::gate::{InputEdit, UnreadInput};
 
 impl Gate<'_> {
     /// Returns an input that only the change cannot read or render.
@@ -24,65 +23,37 @@ impl Gate<'_> {
         unrendered.chain(failed).find(|file| !earlier.contains(&checkout.place_of(file)))
     }
 
-    /// Fails on each input that the change touches and that could not be rendered. The others get one line.
-    pub(super) fn report_unread(&self, output: &mut CheckOutput) -> anyhow::Result<()> {
+    /// Returns the inputs that could not be rendered, with what the change does to each.
+    pub(super) fn unread_inputs(
+        &self,
+        objects: &RepositoryObjects,
+    ) -> anyhow::Result<Vec<UnreadInput>> {
         let checkout = &self.base.checkout;
         let at_base = &self.objects.unrendered;
-        let failures = &mut output.loaded.failures;
-        let mut fail = |file: &str, message: String| {
-            if failures.iter().all(|failure| failure.file != file) {
-                failures.push(InputFailure::at(SourceLocation::without_line(file), message));
-            }
-        };
 
-        let mut untouched = Vec::new();
-        let mut without_database = Vec::new();
-        for input in &output.unrendered {
+        let mut inputs = Vec::new();
+        for input in &objects.unrendered {
             let place = checkout.place_of(&input.file);
             let mut versions = at_base.iter().filter(|old| checkout.place_of(&old.file) == place);
-            if !input.may_hold_database()
-                && !versions
-                    .any(crate::cli::inputs::repository::unrendered::Unrendered::may_hold_database)
-            {
-                without_database.push(input.file.as_str());
-            } else if checkout.touches(input, at_base)? {
-                let problem = &input.problem;
-                fail(
-                    &input.file,
-                    format!("the change touches this, and it was not judged: {problem}"),
-                );
-            } else {
-                untouched.push(input.file.as_str());
-            }
+            let is_touched = checkout.touches(input, at_base)?;
+
+            inputs.push(UnreadInput {
+                file: input.file.clone(),
+                problem: input.problem.to_string(),
+                may_hold_database: input.may_hold_database()
+                    || versions.any(Unrendered::may_hold_database),
+                edit: if is_touched { InputEdit::Touched } else { InputEdit::Untouched },
+            });
         }
 
-        // Nothing else would show that these are gone, because none of their objects was read.
         for old in at_base {
-            if let Some(removed) = checkout.removed_unseen(old) {
-                let problem = &old.problem;
-                fail(
-                    &removed,
-                    format!(
-                        "the change removes this, which may hold a database and was not judged: {problem}"
-                    ),
-                );
-            }
+            inputs.extend(checkout.removed_unseen(old).map(|file| UnreadInput {
+                file,
+                problem: old.problem.to_string(),
+                may_hold_database: true,
+                edit: InputEdit::Removed,
+            }));
         }
-
-        if !untouched.is_empty() {
-            output.remarks.push(format!(
-                "not rendered, and untouched by the change ({}): {}; leave out --base to see why",
-                untouched.len(),
-                short_list(untouched)
-            ));
-        }
-        if !without_database.is_empty() {
-            output.remarks.push(format!(
-                "not rendered, but naming no database ({}): {}",
-                without_database.len(),
-                short_list(without_database)
-            ));
-        }
-        Ok(())
+        Ok(inputs)
     }
 }

@@ -30,8 +30,8 @@ use crate::cli::report::formats::markdown::escape;
 use crate::cli::report::formats::{CiFormat, ReportFormat};
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cli::terminal::{Format, Outcome};
-use crate::gate::weakened_policies;
 use crate::gate::weakened_policies::WeakenedPolicy;
+use crate::gate::{PolicyDocuments, weakened_policies};
 use crate::guard::policy::Enforcement;
 use objects::ReviewInputArgs;
 use report::{ChangeKind, ReviewReport, ReviewTerms, review_clusters};
@@ -87,7 +87,7 @@ impl ReviewArgs {
         let from = self.old_version()?;
         let mut before = PolicyVersion::read(&from, &self.policy)?;
         let mut after = PolicyVersion::read(&self.to, &self.policy)?;
-        if before.set.is_empty() && after.set.is_empty() {
+        if before.written.is_empty() && after.written.is_empty() {
             let from = &self.from;
             let to = &self.to;
             bail!("no BlastRadiusPolicy in {from} or {to}, expected at least one");
@@ -214,15 +214,17 @@ impl ReviewArgs {
         before: &PolicyVersion,
         after: &PolicyVersion,
     ) -> anyhow::Result<Vec<WeakenedPolicy>> {
-        let new = located(&after.written);
-        let mut found = weakened_policies::find(&located(&before.written), &new);
-        if self.is_of_branch() {
-            let [base, head] = self.against.read_placed(&Checkout::of(&self.from, &[])?)?;
-            let mut deployed = weakened_policies::as_deployed(&base, &head);
-            deployed.retain(|other| found.iter().all(|known| known.name() != other.name()));
-            found.append(&mut deployed);
-        }
-        Ok(found)
+        let [old, new] = [before, after].map(|version| PolicyDocuments {
+            written: located(&version.written),
+            ..PolicyDocuments::default()
+        });
+
+        let [base, head] = if self.is_of_branch() {
+            self.against.read_placed(&Checkout::of(&self.from, &[])?)?
+        } else {
+            Default::default()
+        };
+        Ok(weakened_policies::between(&[[&old, &new]], [&base, &head]))
     }
 
     /// Reads both versions with the files that a policy has left, because it may have moved to a

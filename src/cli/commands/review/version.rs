@@ -24,7 +24,7 @@ pub(crate) struct PolicyVersion {
     pub(crate) name: String,
     /// Manifests of the policies and Exemptions.
     pub(crate) written: Vec<Manifest>,
-    /// The compiled policies and Exemptions.
+    /// What is in force in a cluster that stores them, with the built-in policies that they do not replace.
     pub(crate) set: PolicySet,
     /// The search paths that do not exist in this version.
     pub(crate) missing: Vec<String>,
@@ -53,11 +53,12 @@ impl PolicyVersion {
             manifests.extend(parsed.manifests);
         }
         let policies = select_policies(&manifests);
-        let set = match compile(&policies) {
-            Ok(set) if failures.is_empty() => set,
-            Ok(_) => return Err(read_error(name, &failures)),
-            Err(problems) => return Err(read_error(name, &[failures, problems].concat())),
-        };
+        failures.extend(compile(&policies).err().unwrap_or_default());
+        if !failures.is_empty() {
+            return Err(read_error(name, &failures));
+        }
+
+        let set = PolicySet::of_cluster(policies.iter().map(|manifest| &manifest.object));
         Ok(Self { name: name.to_owned(), written: policies, set, missing })
     }
 

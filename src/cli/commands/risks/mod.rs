@@ -5,7 +5,6 @@ mod changes;
 mod row;
 mod report;
 mod overview;
-mod worsening;
 mod gate;
 mod new_risks;
 mod maintenance;

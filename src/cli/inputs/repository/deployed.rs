@@ -73,13 +73,18 @@ impl Scan<'_> {
         let mut result = Deployed::default();
         let included: BTreeSet<&PathBuf> =
             all.iter().flat_map(|deployment| &deployment.included).collect();
+        let mut by_dir = BTreeMap::<&Path, Vec<&Deployment>>::new();
+        for deployment in &all {
+            by_dir.entry(&deployment.source.dir).or_default().push(deployment);
+        }
+
         let mut by_file = BTreeMap::<PathBuf, Vec<&Manifest>>::new();
         for manifest in as_read {
             let file = self.identity_of(&manifest.file);
             if manifest.file != "-" && included.contains(&file) {
                 by_file.entry(file).or_default().push(manifest);
             } else {
-                result.loose.extend(undeployed(manifest, &file, &all));
+                result.loose.extend(undeployed(manifest, &file, &by_dir));
             }
         }
         remove_repeated(&mut result.loose);
@@ -88,8 +93,11 @@ impl Scan<'_> {
             let deployer = &deployment.deployer;
             let mut objects = Vec::new();
             if self.is_in_scope(&deployment) {
-                let top = kustomization::find_in(&deployment.source.dir)
-                    .filter(|_| !deployment.is_of_chart());
+                let top = if deployment.is_of_chart() {
+                    None
+                } else {
+                    kustomization::find_in(&deployment.source.dir)
+                };
                 let files = top
                     .map_or_else(|| deployment.included.clone(), |file| self.files_read_for(&file));
                 let own: Vec<&Manifest> =
@@ -228,19 +236,18 @@ fn instructions<'m>(manifests: impl Iterator<Item = &'m Manifest>) -> Vec<Manife
 
 /// Returns an object that nothing deploys, in the namespaces of the innermost deployed directory that
 /// holds its file. That is where a draft would go.
-fn undeployed(manifest: &Manifest, file: &Path, all: &[Deployment]) -> Vec<Manifest> {
-    let around =
-        || all.iter().filter(|each| manifest.file != "-" && file.starts_with(&each.source.dir));
-    let Some(innermost) = around().map(|each| &each.source.dir).max() else {
-        return vec![manifest.clone()];
-    };
-    around()
-        .filter(|each| each.source.dir == *innermost)
-        .map(|each| Manifest {
-            object: each.target.place(manifest.object.clone()),
-            ..manifest.clone()
-        })
-        .collect()
+fn undeployed(
+    manifest: &Manifest,
+    file: &Path,
+    by_dir: &BTreeMap<&Path, Vec<&Deployment>>,
+) -> Vec<Manifest> {
+    match file.ancestors().find_map(|dir| by_dir.get(dir)) {
+        Some(innermost) if manifest.file != "-" => {
+            let objects = innermost.iter().map(|each| each.target.place(manifest.object.clone()));
+            objects.map(|object| Manifest { object, ..manifest.clone() }).collect()
+        }
+        Some(_) | None => vec![manifest.clone()],
+    }
 }
 
 fn build_key(deployment: &Deployment) -> String {

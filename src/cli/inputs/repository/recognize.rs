@@ -2,7 +2,7 @@
 
 use crate::api::policy::GROUP;
 use crate::base::object::Object;
-use crate::chaos::{self, ReferencedObjects};
+use crate::chaos;
 
 /// Text by which a workload, a script or a NetworkPolicy shows that it is chaos.
 const CHAOS_MARKERS: [&str; 8] = [
@@ -18,10 +18,7 @@ const CHAOS_MARKERS: [&str; 8] = [
 
 /// Whether an object declares itself as chaos, or is one of firebreak's own.
 pub(crate) fn is_chaos_or_policy(object: &Object) -> bool {
-    object.reference().group == GROUP
-        || chaos::is_tool_object(object)
-        || chaos::is_labelled_as_chaos(object)
-        || matches!(chaos::read(object, ReferencedObjects::NONE), Ok(Some(experiment)) if experiment.declared)
+    object.reference().group == GROUP || chaos::is_declared(object)
 }
 
 /// Whether parsing `text` could yield an object. Escapes and tags can spell any key.

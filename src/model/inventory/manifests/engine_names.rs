@@ -76,5 +76,5 @@ pub(super) fn engine_of<'c>(chart: &'c str, values: Option<&Value>) -> Option<&'
     entry["engine"]
         .as_str()
         .or_else(|| other_store(chart))
-        .or_else(|| by_word().filter(|_| !is_tool(chart)))
+        .or_else(|| if is_tool(chart) { None } else { by_word() })
 }

@@ -13,7 +13,7 @@ use crate::operators::DatabaseOperator;
 /// Maximum length of a chain of owners. Owner references can form a cycle.
 const MAX_DEPTH: usize = 4;
 /// Label or annotation with which a user declares what a workload is.
-const DECLARATION: &str = "firebreak.dev/database";
+pub(crate) const DECLARATION: &str = "firebreak.dev/database";
 
 #[derive(Debug, Clone, Default)]
 pub(in crate::model::inventory) struct OwnerFacts {

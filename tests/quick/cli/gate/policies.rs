@@ -96,6 +96,41 @@ fn database_that_no_policy_protects_is_named() {
 }
 
 #[test]
+fn database_of_a_remote_chart_that_no_policy_protects_is_named() {
+    let spec = json!({"spec": {"chart": {"spec": {"chart": "qdrant", "version": "1.12.0"}}}});
+    let release = in_shop("helm.toolkit.fluxcd.io/v2", "HelmRelease", "search", &spec);
+    let repository = repository();
+    repository.write("apps/search.yaml", &release);
+    assert_lacks(&check(&repository, &[]), "no policy protects");
+
+    repository.write("policy.yaml", &baseline(&json!({"protects": {"namespaces": ["billing"]}})));
+    let output = check(&repository, &[]);
+    let warning = output.out.lines().find(|line| line.contains("no policy protects"));
+    assert!(warning.is_some_and(|line| line.contains("shop/search")), "{}", output.describe());
+}
+
+/// The gate goes on applying the built-in policy, but a cluster does not.
+#[test]
+fn first_baseline_that_is_laxer_than_the_built_in_one_is_a_weakening() {
+    let policy = |spec: &Value| json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"}, "spec": spec});
+    let failovers = policy(
+        &json!({"edition": 2027, "limits": {"database": {"primary": "WithHealthyStandby"}}}),
+    );
+    let without_edition = policy(&json!({"limits": {"maxDuration": "1m"}}));
+
+    for lax in [&failovers, &without_edition] {
+        assert_output(&gate(repository().write("policy.yaml", lax)), 1, &["PolicyWeakened"]);
+    }
+
+    let reason = json!({"metadata": {"annotations": {"firebreak.dev/relaxed-because": "we test failovers"}}});
+    let explained = merged(failovers, &reason);
+    assert_output(&gate(repository().write("policy.yaml", &explained)), 0, &["we test failovers"]);
+
+    let stricter = policy(&json!({"edition": 2027, "limits": {"maxDuration": "1m"}}));
+    assert_passes(&gate(repository().write("policy.yaml", &stricter)));
+}
+
+#[test]
 fn weakening_shows_the_part_that_differs() {
     let leaving_out = |names: Value| {
         let requirement = json!({"key": "cnpg.io/cluster", "operator": "NotIn", "values": names});

@@ -213,17 +213,32 @@ fn conflicting_fixtures_beyond_the_limit_are_refused_by_name() {
     assert_output(&dir.run(&["check", "."]), 0, &[]);
 }
 
-#[test]
-fn clusters_that_share_too_much_are_refused_by_name() {
-    let shared: Vec<Value> = (0..2_100)
+/// Returns a repository with 101 clusters, so that each shared object needs 100 copies.
+fn clusters_that_share(count: usize) -> TempDir {
+    let shared: Vec<Value> = (0..count)
         .map(|number| in_shop("v1", "ConfigMap", &format!("c{number}"), &json!({})))
         .collect();
+
     let dir = TempDir::with(&[("shared.yaml", &list_of(&shared).to_string())]);
-    for number in 0..100 {
+    for number in 0..101 {
         dir.add(&format!("site-{number}/db.yaml"), &database("orders").to_string());
     }
+    dir
+}
 
-    assert_output(&dir.run(&["check", "."]), 2, &["100 clusters: site-0", "the limit is 200000"]);
+#[test]
+fn clusters_that_share_too_much_are_refused_by_name() {
+    let output = clusters_that_share(2_001).run(&["check", "."]);
+    assert_output(&output, 2, &["101 clusters: site-0", "200100 copies", "the limit is 200000"]);
+}
+
+mod long {
+    use super::{assert_output, clusters_that_share};
+
+    #[test]
+    fn clusters_that_share_as_much_as_the_limit_are_checked() {
+        assert_output(&clusters_that_share(2_000).run(&["check", "."]), 0, &["0 denied"]);
+    }
 }
 
 #[test]
@@ -260,9 +275,41 @@ fn cluster_of_an_unknown_operator_is_a_database_if_its_group_names_an_engine() {
 }
 
 #[test]
-fn workload_of_a_retired_api_is_named_as_not_compared() {
-    let retired = [in_shop("extensions/v1beta1", "Deployment", "mysql", &json!({"spec": {}}))];
-    assert_output(&upgrade(&retired, &retired), 0, &["not compared", "Deployment shop/mysql"]);
+fn changed_store_that_is_not_recognized_is_named() {
+    let workload = |api_version: &str, image: &str, declaration: &Value| {
+        let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "data"}});
+        let pod = json!({"containers": [{"name": "main", "image": image}], "volumes": [volume]});
+        let metadata = json!({"annotations": {"firebreak.dev/database": declaration}});
+        let fields = json!({"metadata": metadata, "spec": {"template": {"spec": pod}}});
+        in_shop(api_version, "Deployment", "store", &fields)
+    };
+    let named = "not recognized as databases (1): Deployment shop/store";
+
+    // Kubernetes no longer serves the second API, so not even a known image is recognized in it.
+    for (api_version, image) in [("apps/v1", "acme/ledger"), ("extensions/v1beta1", "mysql")] {
+        let [old, new] =
+            [5, 8].map(|tag| [workload(api_version, &format!("{image}:{tag}"), &Value::Null)]);
+
+        assert_output(&upgrade(&old, &new), 0, &[named]);
+        assert_output(&upgrade(&old, &[settings()]), 0, &[named]);
+        assert_lacks(&upgrade(&old, &old), "not recognized");
+    }
+
+    let of_operator = |size: &str| {
+        [in_shop(
+            "acme.example/v1",
+            "Ledger",
+            "store",
+            &json!({"spec": {"storage": {"size": size}}}),
+        )]
+    };
+    assert_output(&upgrade(&of_operator("2Gi"), &of_operator("1Gi")), 0, &["Ledger shop/store"]);
+
+    for (image, declaration) in [("acme/ledger", json!("none")), ("postgres", Value::Null)] {
+        let [old, new] = ["16.4", "16.5"]
+            .map(|tag| [workload("apps/v1", &format!("{image}:{tag}"), &declaration)]);
+        assert_lacks(&upgrade(&old, &new), "not recognized");
+    }
 }
 
 #[test]

@@ -591,11 +591,11 @@ fn review_takes_the_policies_of_each_revision_from_its_own_project_file() {
     repository.write(".firebreak.yaml", &project("old")).commit();
     repository.remove("old/policy.yaml").write("new/policy.yaml", &limited(9));
     repository.write(".firebreak.yaml", &project("new")).commit();
-    assert_output(&review(&["--from=HEAD~"]), 1, &["shop/kill is newly allowed"]);
-    assert_output(&review(&["--from=HEAD", "--to=HEAD~"]), 1, &["shop/kill is newly denied"]);
+    assert_output(&review(&["--from=HEAD~"]), 1, &["- MaxPodsExceeded  policy keep"]);
+    assert_output(&review(&["--from=HEAD", "--to=HEAD~"]), 0, &["+ MaxPodsExceeded  policy keep"]);
 
     let only_new = review(&["--from=HEAD~", "--policy=new"]);
-    assert_output(&only_new, 1, &["shop/kill is newly allowed"]);
+    assert_output(&only_new, 1, &["- MaxPodsExceeded  policy keep"]);
     let printed = only_new.describe();
     assert!(printed.contains("may have moved from old/policy.yaml, so"), "{printed}");
 
@@ -637,7 +637,7 @@ fn review_finds_the_policies_of_a_revision_that_had_them_elsewhere() {
     repository.remove("old/policy.yaml").write("new/policy.yaml", &limited(9));
     repository.write(".firebreak.yaml", &json!({"policies": ["new"]}));
     let review = repository.0.run(&["review", "--from=HEAD", "--now", NOW]);
-    assert_output(&review, 1, &["shop/kill is newly allowed"]);
+    assert_output(&review, 1, &["- MaxPodsExceeded  policy keep"]);
 }
 
 #[test]
