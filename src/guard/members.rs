@@ -81,8 +81,9 @@ impl Departure {
         }
 
         // A rollout goes on to the next member as soon as all that stay are Ready. Members that stay away
-        // are still gone then, however long that takes.
-        let goes_on = staying.iter().all(|member| health.is_up(*member));
+        // are still gone then, however long that takes. It may have done so just before a reserved member went.
+        let goes_on =
+            staying.iter().all(|member| health.is_up(*member) || database.is_reserved(*member));
         let meets_rollout = match self.manner {
             Manner::Rollout { is_parallel } => goes_on && is_parallel && !gone.is_empty(),
             Manner::Restart => goes_on,
@@ -105,8 +106,11 @@ impl Departure {
             cases.push(gone);
         }
 
+        // The case of a member that is down already loses nothing.
+        let count_up =
+            |lost: &Vec<PodId>| lost.iter().filter(|member| health.is_up(**member)).count();
         let losses = cases.iter().map(|case| with_live_chaos(self.database, case, inventory));
-        losses.max_by_key(Vec::len).unwrap_or_default()
+        losses.max_by_key(count_up).unwrap_or_default()
     }
 
     pub(crate) fn is_rollout(&self) -> bool {

@@ -1,9 +1,11 @@
 //! Turns an update into the members that it takes away, and asks the same question of all of them.
 
 use super::change::{Affected, Change};
-use super::harm::Harm;
+use super::harm::{Harm, WayPast};
 use super::{rollout, scale};
 use crate::guard::members::{Departure, Manner};
+use crate::guard::policy::Reason;
+use crate::model::inventory::Group;
 use crate::operators::DatabaseOperator;
 
 pub(super) fn of(change: &Change<'_>) -> Vec<Departure> {
@@ -42,8 +44,20 @@ pub(super) fn harms(change: &Change<'_>, departures: &[Departure]) -> Vec<Harm> 
         let id = departure.database;
         let Some(affected) = Affected::of(id, change.inventory) else { continue };
         let database = affected.database;
-        let mut gone = departure.worst_case(database, change.inventory);
 
+        // The member that looks down may be back, and another one gone. A stale cache would never catch up, so it
+        // has to decide from what it knows.
+        if change.old.is_some_and(|old| database.is_behind(old))
+            && change.inventory.stale_for().is_none()
+            && database.has_fixed_membership()
+        {
+            if harms.iter().all(|harm| harm.database != Some(id)) {
+                harms.push(not_cached(database.group).to(id));
+            }
+            continue;
+        }
+
+        let mut gone = departure.worst_case(database, change.inventory);
         if change.is_ahead_of_inventory(database.group) {
             let mut recovered = change.inventory.clone();
             recovered.mark_healthy(&departure.members);
@@ -72,6 +86,17 @@ pub(super) fn harms(change: &Change<'_>, departures: &[Departure]) -> Vec<Harm> 
         harms.extend(harm.map(|harm| with_former_members(harm, affected).to(id)));
     }
     harms
+}
+
+fn not_cached(database: &Group) -> Harm {
+    let harm = Harm::surprise(
+        Reason::InventoryUnavailable,
+        format!(
+            "stops members of {database}, whose pods have changed since firebreak last saw them"
+        ),
+        "retry in a few seconds",
+    );
+    Harm { way_past: WayPast::Retry, ..harm }
 }
 
 fn with_former_members(mut harm: Harm, affected: Affected<'_>) -> Harm {

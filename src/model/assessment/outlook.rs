@@ -2,6 +2,8 @@
 //! down, it comes to the same: some members are gone. A copy of the database without them answers for all of these.
 
 use super::{Assessment, Primary, VolumeHazard, is_cache, volume_hazard};
+use crate::base::object::Object;
+use crate::model::inventory::PodCounts;
 use crate::model::inventory::{ClaimState, DataVolume, EngineFacts, PodId, Quorum, Writer, to_u32};
 use crate::operators::DatabaseOperator;
 
@@ -131,6 +133,18 @@ impl<'a> Assessment<'a> {
 
     pub(crate) fn is_rolling_out(self) -> bool {
         self.database.replication.is_rolling_out
+    }
+
+    /// Whether one of its StatefulSets has stopped or started a pod that the inventory does not show yet.
+    pub(crate) fn is_behind(self, workload: &Object) -> bool {
+        let mut known = self.database.replication.counts.iter();
+        let cached = known.find(|(name, _)| *name == workload.reference().name);
+        cached.zip(PodCounts::of(workload)).is_some_and(|((_, cached), present)| *cached != present)
+    }
+
+    /// Whether a member counts as down only because an admitted request is about to take it.
+    pub(crate) fn is_reserved(self, member: PodId) -> bool {
+        self.database.replication.reserved.contains(&member)
     }
 
     /// Whether it serves no clients already. An outage that only reservations predict may never come.

@@ -59,6 +59,7 @@ pub(crate) use data::owner_kinds::{owner_kinds, usual_plural};
 pub(crate) use data::storage::CEPH_MONITORS;
 pub(crate) use data::volume::{ClaimState, DataVolume};
 pub use database::families;
+pub use database::typed_fields;
 pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
 pub(crate) use database::{EngineFacts, Sources, basename, by_image, chart_engine, default_ports};
 pub(crate) use database::{Family, Image, SafeUpgrades, Version, parse_major_minor};
@@ -81,6 +82,7 @@ pub(crate) use objects::container_trouble::{ContainerTrouble, START_FAILURES};
 pub(crate) use objects::empty::EmptyWorkload;
 pub(crate) use objects::namespace::Namespace;
 pub(crate) use objects::node::Node;
+pub(crate) use objects::owners::DECLARATION;
 pub(crate) use objects::pod::{Owner, Pod, PodFacts, serves};
 pub(crate) use objects::pod_admission::PodAdmission;
 pub(crate) use objects::references::{Need, Purpose};
@@ -92,6 +94,7 @@ pub(crate) use objects::template::UnclaimedData;
 pub(crate) use objects::volumes::{
     FIRST_POLICY, INSPECTION_PREFIX, Keeping, VOLUME_CREATED, Volume,
 };
+pub(crate) use objects::workload::PodCounts;
 pub(crate) use profile::{Meaning, ProfileFacts, Shape, UpdateRule, UpdateTable};
 pub(crate) use profile::{
     PROFILE, Profile, is_profile, profile_resources, shipped_profile_objects, shipped_profiles,

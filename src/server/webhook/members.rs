@@ -1,4 +1,4 @@
-//! Makes sure that the cache has the present pod of a member before its removal is judged. Otherwise it
+//! Makes sure that the cache has the present pod of a member before its removal or its edit is judged. Otherwise it
 //! would pass as a repair, while another replica has seen the member recover and lets the next one go.
 
 use std::time::Duration;
@@ -26,10 +26,10 @@ const START_PERIOD: Duration = Duration::from_mins(1);
 pub(super) const NOT_CACHED: &str =
     "firebreak has not seen this member become Ready yet; retry in a few seconds";
 
-/// Whether a request removes a member, or an unknown pod where a database lacks a member.
+/// Whether a request removes or edits a member, or an unknown pod where a database lacks a member.
 pub(super) fn may_remove_member(request: &Request, inventory: &Inventory) -> bool {
     let ObjectRef { kind, namespace, name, .. } = &request.target;
-    if kind != "Eviction" && (kind != "Pod" || request.operation != Operation::Delete) {
+    if kind != "Eviction" && (kind != "Pod" || !removes_or_edits(request)) {
         return false;
     }
     match inventory.find_pod(namespace, name) {
@@ -37,6 +37,15 @@ pub(super) fn may_remove_member(request: &Request, inventory: &Inventory) -> boo
         None => inventory
             .groups_in(namespace)
             .any(|(_, group)| Health::of(inventory, group).is_some_and(Health::lacks_members)),
+    }
+}
+
+fn removes_or_edits(request: &Request) -> bool {
+    match (&request.old_object, &request.object) {
+        (Some(old), Some(new)) => {
+            old.value()["spec"]["containers"] != new.value()["spec"]["containers"]
+        }
+        _ => request.operation == Operation::Delete,
     }
 }
 

@@ -69,7 +69,11 @@ impl World {
 fn last_pod_of_a_proxy_is_downtime_of_its_database() {
     let mut world = World::with_postgres(&[0, 1, 2]);
     world.pooler(&[3]);
-    assert_output(&world.risks(&["--may-drain=n3"]), 1, &["No: not now"]);
+    assert_output(
+        &world.risks(&["--may-drain=n3"]),
+        1,
+        &["No, and waiting alone will not change that"],
+    );
     world.patch("n3", &json!({"metadata": {"labels": {"firebreak.dev/drain": "pending"}}}));
     let questions = ["--may-drain=n3", "--drain-order"];
     for question in questions {

@@ -219,6 +219,7 @@ impl Output<'_> {
             let message = obstacle.message.sentence(&self.destination);
             self.line(&format!("Blocked: {message}"));
             self.record("obstacles", json!({"message": message}));
+            self.has_lasting_obstacle |= !obstacle.is_passing;
             self.awaited.get_or_insert(message);
         }
     }

@@ -31,6 +31,8 @@ pub(super) struct Output<'c> {
     pub(super) worst: Safety,
     /// Whether a database or a proxy is down without the drain.
     pub(super) has_earlier_outage: bool,
+    /// Whether something blocks the named nodes that does not end by itself.
+    pub(super) has_lasting_obstacle: bool,
     /// The first obstacle that `--wait` waits for.
     pub(super) awaited: Option<String>,
     gaps: Vec<String>,
@@ -92,6 +94,7 @@ impl RisksArgs {
             lines: Vec::new(),
             worst: Safety::Safe,
             has_earlier_outage: false,
+            has_lasting_obstacle: false,
             awaited: None,
             gaps,
         };
@@ -131,10 +134,10 @@ impl RisksArgs {
                 Ok(input) => {
                     let gaps = input.gaps.clone();
                     let clusters = [(String::new(), input)];
-                    let mut output = self.answer(&clusters, gaps)?;
-                    match output.awaited.take().filter(|_| !is_last) {
-                        Some(cause) => cause,
-                        None => {
+                    let output = self.answer(&clusters, gaps)?;
+                    match &output.awaited {
+                        Some(cause) if !is_last => cause.clone(),
+                        Some(_) | None => {
                             return Ok(Outcome::from_counts(
                                 usize::from(!self.conclude(output, out)?),
                                 0,
@@ -153,7 +156,15 @@ impl RisksArgs {
 
     /// Writes the answer, and returns whether the work is known to be safe.
     pub(super) fn conclude(&self, output: Output<'_>, out: &mut dyn Write) -> anyhow::Result<bool> {
-        let Output { mut json, mut lines, worst, has_earlier_outage, gaps, .. } = output;
+        let Output {
+            mut json,
+            mut lines,
+            worst,
+            has_earlier_outage,
+            has_lasting_obstacle,
+            gaps,
+            ..
+        } = output;
         let worst = if gaps.is_empty() { worst } else { worst.min(Safety::Unknown) };
         lines.extend(gaps.iter().map(|gap| format!("incomplete: {gap}")));
         let conclusion = match worst {
@@ -165,6 +176,7 @@ impl RisksArgs {
             _ if self.drain_order => {
                 "Do only wave 1. Its pods move, which changes the later waves."
             }
+            Safety::Outage if has_lasting_obstacle => "No, and waiting alone will not change that.",
             Safety::Outage if self.is_drain() => "No: not now.",
             Safety::Disrupted if self.is_drain() => {
                 "A database goes down, and an annotation accepts that risk."

@@ -18,6 +18,11 @@ pub(super) fn apply(database: &mut Database, release: &DatabaseRelease<'_>, worl
         database.start_rollout();
     }
 
+    for workload in &workloads {
+        let counts = workload.counts.map(|counts| (workload.name.clone(), counts));
+        database.replication.counts.extend(counts);
+    }
+
     for member in release.members().filter(|member| member.workload.set.owner.kind == "StatefulSet")
     {
         let end = member.workload.set.workload.map(end_of_ordinals);

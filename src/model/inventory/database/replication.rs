@@ -5,6 +5,7 @@ use super::release::DatabaseRelease;
 use super::topology::Topology;
 use crate::model::inventory::profile::VoterSet;
 use crate::model::inventory::{Database, PodId, Writer, to_u32};
+use crate::model::inventory::{PodCounts, SharedStr};
 
 /// Annotation that declares the replication mode of a database without a built-in operator.
 pub(crate) const SYNCHRONOUS: &str = "firebreak.dev/synchronous";
@@ -67,6 +68,8 @@ pub(crate) struct Replication {
     pub(crate) is_switching: bool,
     /// Whether Kubernetes is replacing the members one by one.
     pub(crate) is_rolling_out: bool,
+    /// What each of its StatefulSets reports, by their names.
+    pub(crate) counts: Vec<(SharedStr, PodCounts)>,
     /// Members that count as down only because an admitted request is about to take them.
     pub(crate) reserved: Vec<PodId>,
     /// Whether its operator finds no member with a server, although their pods may be Ready.

@@ -65,6 +65,28 @@ pub(crate) struct Workload {
     pub(in crate::model::inventory) overlaps_pods: Option<bool>,
     /// Number of updated pods and of all pods, during a rollout.
     pub(crate) rollout: Option<(u32, u32)>,
+    /// Only a StatefulSet has these.
+    pub(in crate::model::inventory) counts: Option<PodCounts>,
+}
+
+/// How many pods a StatefulSet reports, and how many of them have its newest template.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct PodCounts {
+    all: u32,
+    updated: u32,
+}
+
+impl PodCounts {
+    pub(crate) fn of(workload: &Object) -> Option<Self> {
+        if !workload.is("apps", "StatefulSet") {
+            return None;
+        }
+
+        Some(Self {
+            all: count(workload.value(), "/status/replicas")?,
+            updated: count(workload.value(), "/status/updatedReplicas").unwrap_or(0),
+        })
+    }
 }
 
 impl Workload {
@@ -106,6 +128,7 @@ impl Workload {
             created: timestamp(value, "/metadata/creationTimestamp"),
             terminating: object.is_terminating(),
             rollout: rollout(value),
+            counts: PodCounts::of(object),
         }
     }
 

@@ -17,7 +17,7 @@ use serde_json::json;
 
 use super::reservations::MemoryStore;
 use crate::support::objects::blast_radius_policy;
-use crate::support::seeds::seeds;
+use crate::support::seeds::{cases, seeds};
 use crate::support::world::World;
 use cluster::{Action, Cluster, time_of};
 
@@ -106,8 +106,8 @@ impl Simulation {
         let replica = self.rng.usize(..2);
         let view = &self.history[self.seen[replica]];
 
-        // The webhook reads the pod that is being removed, and waits until its cache has that.
-        if let Action::Evict(ordinal) | Action::Delete(ordinal) = action
+        // The webhook reads the pod that is being removed or edited, and waits until its cache has that.
+        if let Action::Evict(ordinal) | Action::Delete(ordinal) | Action::Edit(ordinal) = action
             && self.cluster.is_ready(ordinal)
             && !shows_present_pod(&view.inventory, &self.history[self.seen[replica]..], ordinal)
         {
@@ -115,7 +115,9 @@ impl Simulation {
         }
 
         let request = self.cluster.request(action)?;
-        let now = time_of(self.history.len() - 1);
+        // A replica tells its own reservation from that of an equal request by their times.
+        let order = Duration::from_nanos(self.log.len().try_into().unwrap());
+        let now = time_of(self.history.len() - 1) + order;
         let verdict = judge_with_reservations(view, &request, now, &[]);
         let judged =
             JudgedRequest { instead: None, view, request: &request, verdict: &verdict, now };
@@ -184,7 +186,7 @@ async fn retry_evictions(simulation: &mut Simulation, waiting: &mut Vec<usize>) 
 async fn no_admitted_sequence_takes_the_quorum() {
     let mut admitted = BTreeMap::<&str, usize>::new();
 
-    for seed in seeds(40) {
+    for seed in seeds((cases() / 5).clamp(40, 2_000)) {
         let mut simulation = Simulation::new(seed);
         for _ in 0..90 {
             // Requests come in bursts, between which the database can recover.
