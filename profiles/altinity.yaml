@@ -30,6 +30,8 @@ spec:
       sizes: [spec.configuration.clusters.*.layout.replicasCount]
       harmless: [spec.taskID]
       settings: [spec.configuration.settings|files|users|profiles|quotas, spec.templates.serviceTemplates, spec.reconciling|reconcile]
+      # Members whose template is gone get the operator's default image.
+      unchecked: [spec.templates.podTemplates.*.name, spec.configuration.settings.path|storage_configuration*]
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: DatabaseProfile

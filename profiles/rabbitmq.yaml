@@ -27,3 +27,5 @@ spec:
       sizes: [spec.replicas]
       harmless: [spec.skipPostDeploySteps|delayStartSeconds]
       settings: [spec.rabbitmq|service|tls|secretBackend|autoEnableAllFeatureFlags, spec.override.service]
+      # It can name another data directory, or another node.
+      unchecked: [spec.rabbitmq.envConfig]

@@ -65,8 +65,11 @@ spec:
       harmless: [spec.kafkaExporter|maintenanceTimeWindows, spec.kafka|zookeeper.logging|metricsConfig|jmxOptions]
       settings:
         - spec.entityOperator|cruiseControl|clusterCa|clientsCa
-        - spec.kafka|zookeeper.config|jvmOptions|listeners|quotas|rack|template
+        - spec.kafka|zookeeper.config|jvmOptions|template
+        - spec.kafka.listeners|quotas|rack
         - spec.zookeeper.resources|livenessProbe|readinessProbe
+      # Writes fail if fewer brokers are in sync.
+      unchecked: [spec.kafka.config.min*insync*replicas]
     - kind: KafkaNodePool.kafka.strimzi.io
       members: [spec, spec.template.pod]
       claims: [spec.storage, spec.storage.volumes.*]

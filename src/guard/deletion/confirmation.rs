@@ -93,7 +93,7 @@ impl Confirmation {
     }
 
     /// Says why it no longer counts for a request, if it was given once.
-    pub(super) fn lapse(
+    pub(crate) fn lapse(
         &self,
         request: &Request,
         max_age: Option<Duration>,

@@ -5,7 +5,7 @@ use serde_json::Value;
 use super::change::{Affected, Change};
 use super::harm::Harm;
 use crate::base::object::Object;
-use crate::model::inventory::Pod;
+use crate::model::inventory::{Group, Pod};
 
 fn selects(service: &Object, pod: &Pod) -> bool {
     let Some(selector) = service.value()["spec"]["selector"].as_object() else { return false };
@@ -13,7 +13,7 @@ fn selects(service: &Object, pod: &Pod) -> bool {
         && selector.iter().all(|(key, value)| pod.labels.get(key) == value.as_str())
 }
 
-/// Returns a warning for each database that a Service stops selecting, or whose last Service is deleted.
+/// Returns a warning for each database that a Service no longer leads to, or whose last Service is deleted.
 pub(super) fn of_service(change: &Change<'_>) -> Vec<Harm> {
     let inventory = change.inventory;
     let Some(old) = change.old else { return Vec::new() };
@@ -30,7 +30,11 @@ pub(super) fn of_service(change: &Change<'_>) -> Vec<Harm> {
         let leads_to_it = |service: &Object| {
             group.members.iter().any(|member| selects(service, inventory.pod(*member)))
         };
-        if !leads_to_it(old) || change.new.is_some_and(leads_to_it) {
+        if !leads_to_it(old) {
+            continue;
+        }
+        if let Some(new) = change.new.filter(|new| leads_to_it(new)) {
+            harms.extend(of_ports(old, new, group).map(|harm| harm.to(affected.id)));
             continue;
         }
 
@@ -44,6 +48,25 @@ pub(super) fn of_service(change: &Change<'_>) -> Vec<Harm> {
         }
     }
     harms
+}
+
+/// Returns a warning if a port of a Service goes, or leads to another port of the members.
+fn of_ports(old: &Object, new: &Object, database: &Group) -> Option<Harm> {
+    let routes = |service: &Object| -> Vec<(Value, Value)> {
+        let ports = service.value()["spec"]["ports"].as_array().into_iter().flatten();
+        let with_target = |port: &Value| {
+            (port["port"].clone(), port.get("targetPort").unwrap_or(&port["port"]).clone())
+        };
+        ports.map(with_target).collect()
+    };
+
+    let kept = routes(new);
+    let (port, _) = routes(old).into_iter().find(|route| !kept.contains(route))?;
+
+    let name = &old.reference().name;
+    Some(Harm::intent(format!(
+        "changes port {port} of the Service {name}, which may cut its clients off from {database}"
+    )))
 }
 
 /// Collects the labels that a spec hands on to pods, wherever its operator takes them from.

@@ -3,17 +3,16 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use jiff::ToSpan;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
-use jiff::{Timestamp, ToSpan};
 
 use super::harm::{Harm, WayPast};
 use super::version::CONFIRM_VERSION;
-use crate::base::request::Request;
-use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT, names};
+use crate::guard::case::{Author, Case};
+use crate::guard::deletion::confirmation::{CONFIRM, Confirmation, names};
 use crate::guard::policy::Reason;
-use crate::model::assessment::age_of;
-use crate::model::inventory::Group;
+use crate::model::inventory::GroupId;
 
 /// `YYYY-MM-DD Reason[,Reason]`: the reasons for which updates are admitted until the end of that day. It has a date,
 /// because it stays in Git and on the object long after the update that it was meant for.
@@ -27,29 +26,30 @@ const MAX_DELETION_AGE: Duration = Duration::from_hours(24);
 /// The annotations that apply to one request on one database.
 #[derive(Clone, Copy)]
 pub(super) struct Confirmations<'a> {
-    pub(super) request: &'a Request,
-    pub(super) group: Option<&'a Group>,
-    pub(super) now: Timestamp,
+    pub(super) case: Case<'a>,
+    pub(super) database: Option<GroupId>,
 }
 
 impl<'a> Confirmations<'a> {
     /// Returns the values of an annotation. A Scale has none, and a replacement may drop those that were just given.
     fn values(self, key: &'static str) -> impl Iterator<Item = &'a str> {
-        let objects = self.request.object.iter().chain(&self.request.old_object);
-        let of_database = self.group.and_then(|group| group.annotations.get(key));
+        let Case { request, inventory, .. } = self.case;
+        let objects = request.object.iter().chain(&request.old_object);
+        let of_database = self.database.and_then(|id| inventory.group(id).annotations.get(key));
         objects.filter_map(move |object| object.annotation(key)).chain(of_database)
     }
 
     fn today(self) -> Date {
-        self.now.to_zoned(TimeZone::UTC).date()
+        self.case.now.to_zoned(TimeZone::UTC).date()
     }
 
     /// Returns the reasons that a value confirms, or why it confirms none.
     fn read(self, value: &str) -> Result<Vec<&str>, String> {
         let (date, reasons) = value.trim().split_once(' ').unwrap_or((value, ""));
-        let Some(date) = date.parse::<Date>().ok().filter(|_| !reasons.trim().is_empty()) else {
+        let (Ok(date), false) = (date.parse::<Date>(), reasons.trim().is_empty()) else {
             return Err("is not a date and reasons, such as the one below".to_owned());
         };
+
         if date < self.today() {
             Err(format!("ended on {date}"))
         } else if date > self.today().saturating_add(MAX_DAYS.days()) {
@@ -83,17 +83,20 @@ impl<'a> Confirmations<'a> {
             || code == Reason::DatabaseRemoved && self.gives_up_data()
     }
 
-    /// A user who has agreed to lose the data has agreed to start without it.
+    /// A user who has agreed to lose the data has agreed to start without it, for as long as a deletion would pass.
     fn gives_up_data(self) -> bool {
-        let Some(new) = &self.request.object else {
-            return false;
+        let Case { request, inventory, now, .. } = self.case;
+        let Some(id) = self.database else {
+            let listed = request.object.as_ref().and_then(|new| new.annotation(CONFIRM));
+            return names(listed).any(|name| name.rsplit('/').next() == Some(&request.target.name));
         };
-        let mut listed = names(new.annotation(CONFIRM)).filter_map(|name| name.rsplit('/').next());
-        let is_listed = listed.any(|name| {
-            name == new.reference().name || self.group.is_some_and(|group| group.name == name)
-        });
-        let time = new.annotation(CONFIRMED_AT).and_then(|time| time.parse().ok());
-        is_listed && time.is_none_or(|time| age_of(time, self.now) < Some(MAX_DELETION_AGE))
+
+        // Manifests do not say when an annotation was added.
+        let is_live = self.case.has_cluster && self.case.author == Author::Sender;
+        let max_age = is_live.then_some(MAX_DELETION_AGE);
+
+        let confirmation = Confirmation::of(Some(request), id, inventory);
+        confirmation.is_given && confirmation.lapse(request, max_age, now).is_none()
     }
 
     /// Returns the annotations that confirm these harms, and keep what is confirmed already.

@@ -52,8 +52,12 @@ pub(super) fn of_resource(
     harms
 }
 
-/// Whether an update can change what [`of_resource`] compares.
-pub(super) fn may_differ(fields: &Fields<'_>, operator: &DatabaseOperator) -> bool {
+/// Whether an update can do a harm that [`of_resource`] finds. Building a database is what costs, and that builds two.
+pub(super) fn may_harm(
+    change: &Change<'_>,
+    fields: &Fields<'_>,
+    operator: &DatabaseOperator,
+) -> bool {
     let is_compared = |field: &Field<'_>| match field.meaning {
         Meaning::Harmless | Meaning::Placement | Meaning::Version | Meaning::Claim => false,
         Meaning::Setting => field.changed.path.iter().any(|step| {
@@ -74,11 +78,43 @@ pub(super) fn may_differ(fields: &Fields<'_>, operator: &DatabaseOperator) -> bo
         .map(|resource| resource.value()["metadata"]["annotations"].as_object());
     let mut keys = annotations.into_iter().flatten().flatten().map(|(key, _)| key.as_str());
 
-    fields.all.iter().any(is_compared)
-        || keys.any(|key| {
-            (key.contains(domain) || key.starts_with("firebreak.dev/"))
-                && fields.old.annotation(key) != fields.new.annotation(key)
-        })
+    let has_new_annotation = keys.any(|key| {
+        (key.contains(domain) || key.starts_with("firebreak.dev/"))
+            && fields.old.annotation(key) != fields.new.annotation(key)
+    });
+
+    let compared: Vec<&Field<'_>> = fields.all.iter().filter(|field| is_compared(field)).collect();
+    let is_count = |field: &&Field<'_>| {
+        field.meaning == Meaning::Judged && field.changed.old.is_u64() && field.changed.new.is_u64()
+    };
+    if has_new_annotation || !compared.iter().all(is_count) {
+        return true;
+    }
+    if compared.is_empty() {
+        return false;
+    }
+
+    // A count has no bearing on backups, so the result alone shows that nothing is worse.
+    let after = Part::in_cluster(fields.new, &change.subject.namespace, change.inventory);
+    let mut databases = change.databases().into_iter();
+    !databases.all(|affected| after.unit(&affected.database.group.unit).is_some_and(is_sound))
+}
+
+/// Whether a database has none of the flaws that [`of_unit`] looks for.
+fn is_sound(database: Assessment<'_>) -> bool {
+    !is_stopped(database)
+        && database.health().complaint().is_none()
+        && database.without(&[]).outage().is_none()
+        && database.group.size > 1
+        && (!database.waits_for_standbys() || has_spare(database))
+}
+
+fn is_stopped(database: Assessment<'_>) -> bool {
+    database.is_paused() || database.group.size == 0
+}
+
+fn has_spare(database: Assessment<'_>) -> bool {
+    database.group.size > database.without(&[]).needs()
 }
 
 /// Returns the resource before and after its Scale is updated.
@@ -157,16 +193,14 @@ fn of_unit(
             Harm { always_fails_gate: false, ..Harm::lost_volume("gives other claims to", engine) };
         return (is_replaced && after.units().next().is_some()).then_some(harm);
     };
-    let is_stopped = |database: Assessment<'_>| database.is_paused() || database.group.size == 0;
-    let has_spare = |database: Assessment<'_>| database.group.size > database.without(&[]).needs();
-    let complaint = new.health().complaint().filter(|_| old.health().complaint().is_none());
+
     let harm = if is_stopped(old) {
         return None;
     } else if is_stopped(new) {
         Harm::intent(format!(
             "pauses its {engine} database, so its operator stops it or no longer fails over"
         ))
-    } else if let Some(complaint) = complaint {
+    } else if let (None, Some(complaint)) = (old.health().complaint(), new.health().complaint()) {
         Harm::intent(format!("holds back its {engine} database: {complaint}"))
     } else if new.without(&[]).outage().is_some() && old.without(&[]).outage().is_none() {
         let needs = new.without(&[]).needs();

@@ -75,10 +75,9 @@ fn of_update(
     let restarts_all = fields.has(Meaning::Version) || asks_for_restart(old, new);
     let mut harms = Vec::new();
 
-    // Building the database twice is what costs, and most updates leave it as it is.
     match operator {
         Some(operator) if running.is_some() => {
-            if operated::may_differ(&fields, operator) {
+            if operated::may_harm(change, &fields, operator) {
                 harms.extend(operated::of_resource(change, Some((old, new)), operator, claims));
             }
         }

@@ -125,8 +125,7 @@ impl<'a> Case<'a> {
             override_command: None,
         };
         let is_reported = rules.iter().any(|(_, enforcement)| *enforcement != Enforcement::Audit);
-        let is_confirmed =
-            Confirmations { request: self.request, group, now: self.now }.cover(harm);
+        let is_confirmed = Confirmations { case: self, database: harm.database }.cover(harm);
         match harm.weight {
             Weight::Setting => {}
             Weight::Intent => {
@@ -200,9 +199,10 @@ impl<'a> Case<'a> {
                 }
             }
         }
-        let group =
-            open.first().and_then(|first| first.harm.database).map(|id| self.inventory.group(id));
-        let confirmations = Confirmations { request: self.request, group, now: self.now };
+
+        let database = open.first().and_then(|first| first.harm.database);
+        let group = database.map(|id| self.inventory.group(id));
+        let confirmations = Confirmations { case: self, database };
         let mut steps = Advice::lines(confirmations.defect()).next(self.how_to_confirm(
             &confirmations.needed_for(open.iter().map(|weighed| weighed.harm)),
             group,

@@ -164,7 +164,7 @@ impl Upgrade<'_> {
                 let what =
                     format!("the chart of its {engine} database, whose image is not pinned,");
                 let [from, to] = self.charts;
-                (what, from, to.filter(|_| !is_latest))
+                (what, from, if is_latest { None } else { to })
             }
             (from, to) => (format!("its {engine} database"), from, to),
         };

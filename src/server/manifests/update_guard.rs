@@ -91,7 +91,13 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
         webhook(
             "update.service",
             rules(&["UPDATE"], &[&[SERVICES]]),
-            &[&is_by_user, &("selector-changed", changed("spec.selector"))],
+            &[
+                &is_by_user,
+                &(
+                    "route-changed",
+                    format!("({}) || ({})", changed("spec.selector"), changed("spec.ports")),
+                ),
+            ],
         ),
         webhook("resize.pod", rules(&["UPDATE"], &[&[("", "pods/resize")]]), &[&is_by_user]),
         webhook("update.annotations", rules(&["UPDATE"], &[&operated]), &[&only_annotates]),

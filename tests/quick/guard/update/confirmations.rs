@@ -78,6 +78,23 @@ fn confirmed_version_admits_no_later_one() {
 }
 
 #[test]
+fn confirmed_deletion_admits_the_loss_of_a_volume_only_while_it_would_admit_the_deletion() {
+    let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "other"}});
+    let moves = json!({"spec": {"template": {"spec": {"volumes": [volume]}}}});
+    let confirmed = |name: &str, time: Option<&str>| {
+        let annotations = json!({"firebreak.dev/confirm-deletion": name, "firebreak.dev/deletion-confirmed-at": time});
+        let world = deployment().with("Deployment", "db", &annotated(json!({}), &annotations));
+        world.update("Deployment", "db", &moves)
+    };
+
+    assert_warned(&confirmed("db", Some("2026-11-21T09:00:00Z")), "as confirmed");
+    assert_denied(&confirmed("db", Some("2026-11-19T09:00:00Z")), "DatabaseRemoved");
+    assert_denied(&confirmed("elsewhere/db", Some("2026-11-21T09:00:00Z")), "DatabaseRemoved");
+    // It came with the object, as when it is left in Git.
+    assert_denied(&confirmed("db", None), "DatabaseRemoved");
+}
+
+#[test]
 fn override_lifts_the_denial_for_its_database() {
     assert_denied(&shrink(&etcd()), "firebreak exempt --override --database shop/db --for 15m");
     let overridden = |database: &str| {

@@ -1,13 +1,13 @@
 //! Every changed field is harmless, judged or not checked.
 
-use crate::guard::deletion::commits::Repository;
-use crate::support::shop::assert_output;
 use firebreak::guard::judge::{PassKind, Verdict};
 use serde_json::{Value, json};
 
 use super::{assert_silent, assert_warned, container, guarded, image, pod_spec, stateful_set};
+use crate::guard::deletion::commits::Repository;
 use crate::guard::deletion::world::{CNPG, assert_denied, in_shop};
 use crate::support::objects::{merged, owned_by};
+use crate::support::shop::assert_output;
 use crate::support::world::World;
 
 fn cluster(spec: &Value) -> Verdict {
@@ -139,6 +139,19 @@ fn service_that_loses_its_database_gets_a_warning() {
         "the Service sql",
     );
     assert_silent(&world.update("StatefulSet", "db", &relabel("team")));
+}
+
+#[test]
+fn service_that_loses_the_port_of_its_database_gets_a_warning() {
+    let spec = json!({"selector": {"app.kubernetes.io/instance": "db"}, "ports": [{"port": 5432}]});
+    let service = in_shop("v1", "Service", "sql", &json!({"spec": spec}));
+    let world = stateful_set("postgresql", "postgres:16.3", 1).and(service);
+    let with_ports =
+        |ports: Value| world.update("Service", "sql", &json!({"spec": {"ports": ports}}));
+
+    assert_warned(&with_ports(json!([{"port": 5433}])), "changes port 5432 of the Service sql");
+    assert_warned(&with_ports(json!([{"port": 5432, "targetPort": 80}])), "changes port 5432");
+    assert_silent(&with_ports(json!([{"port": 5432, "targetPort": 5432}, {"port": 9187}])));
 }
 
 #[test]

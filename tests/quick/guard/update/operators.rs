@@ -59,7 +59,7 @@ fn ordinary_updates_of_a_resource_are_silent() {
 #[test]
 fn size_that_the_operator_rejects_is_denied_for_a_scale_too() {
     let old = example("percona-xtradb");
-    let view = declared(&old);
+    let view = declared(std::slice::from_ref(&old));
 
     assert_denied(&judge(&view, &scale(&old, 3, 4)), "a size that the operator rejects");
     assert_silent(&judge(&view, &scale(&old, 3, 5)));
@@ -161,7 +161,7 @@ fn schedules_inside_a_resource_are_compared_too() {
     let old = example("own-schedules");
     let update = |spec: Value| {
         judge(
-            &declared(&old),
+            &declared(std::slice::from_ref(&old)),
             &request("UPDATE", &old, &merged(old.clone(), &json!({"spec": spec}))),
         )
     };
@@ -222,6 +222,9 @@ fn resource_that_takes_the_volume_away_is_denied() {
     ] {
         let old = example(file);
         let new = merged(old.clone(), &json!({"spec": spec}));
-        assert_denied(&judge(&declared(&old), &request("UPDATE", &old, &new)), "DatabaseRemoved");
+        assert_denied(
+            &judge(&declared(std::slice::from_ref(&old)), &request("UPDATE", &old, &new)),
+            "DatabaseRemoved",
+        );
     }
 }

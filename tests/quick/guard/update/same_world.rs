@@ -41,9 +41,10 @@ pub(super) fn example(name: &str) -> Value {
     merged(document.value, &json!({"metadata": {"namespace": "shop"}}))
 }
 
-/// Returns the view of a resource that runs as it is written.
-pub(super) fn declared(resource: &Value) -> View {
-    let objects = [resource.clone(), edition()].map(|value| Object::new(value).unwrap());
+/// Returns the view of resources that run as they are written.
+pub(super) fn declared(resources: &[Value]) -> View {
+    let values = resources.iter().cloned().chain([edition()]);
+    let objects: Vec<Object> = values.map(|value| Object::new(value).unwrap()).collect();
     View {
         inventory: Inventory::from_objects(&objects, Origin::Manifests).into(),
         policies: PolicySet::compile(&objects).unwrap().into(),
@@ -129,7 +130,7 @@ fn scale_apply_and_commit_of_a_resource_agree_for_every_operator() {
     for (file, pointer) in OPERATORS {
         // Percona's operators reject the other sizes without this.
         let old = merged(example(file), &json!({"spec": {"allowUnsafeConfigurations": true}}));
-        let view = declared(&old);
+        let view = declared(std::slice::from_ref(&old));
         let from = old.pointer(pointer).unwrap().as_u64().unwrap();
         assert_silent(&judge(&view, &request("UPDATE", &old, &old)));
         for to in 1..=5 {
