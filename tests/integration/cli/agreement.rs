@@ -153,6 +153,11 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
 async fn review_and_replay_agree_with_the_other_callers_on_every_kind() {
     let dir = shop();
     dir.add("lax.yaml", &own("BlastRadiusPolicy", "{}"));
+
+    // Without a policy of its name, the built-in one would deny in both versions.
+    let open = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"}, "spec": {}});
+    dir.add("open.yaml", &open.to_string());
+
     let pods = (0..10).map(|ordinal| json!({"apiVersion": "v1", "kind": "Pod",
         "metadata": {"name": format!("ledger-{ordinal}"), "namespace": "payments", "labels": {"app": "ledger"},
             "ownerReferences": [{"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "ledger", "controller": true}]},
@@ -168,7 +173,7 @@ async fn review_and_replay_agree_with_the_other_callers_on_every_kind() {
             "review",
             "object.yaml",
             "--world=world/ledger.yaml",
-            "--from=lax.yaml",
+            "--from=open.yaml",
             "--to=world/policy.yaml",
         ]);
         let limit = "MaxShareExceeded";
