@@ -19946,10 +19946,13 @@ webhooks:
   - expression: "!(request.userInfo.username.startsWith('system:serviceaccount:kube-system:') || request.userInfo.username.startsWith('system:kube-') || request.userInfo.username.startsWith('system:node:'))"
     name: not-the-cluster-itself
   - expression: >-
-      (has(object.spec) && has(object.spec.selector)) != (has(oldObject.spec) &&
+      ((has(object.spec) && has(object.spec.selector)) != (has(oldObject.spec) &&
       has(oldObject.spec.selector)) || (has(object.spec) && has(object.spec.selector)) &&
-      object.spec.selector != oldObject.spec.selector
-    name: selector-changed
+      object.spec.selector != oldObject.spec.selector) || ((has(object.spec) &&
+      has(object.spec.ports)) != (has(oldObject.spec) && has(oldObject.spec.ports)) ||
+      (has(object.spec) && has(object.spec.ports)) && object.spec.ports !=
+      oldObject.spec.ports)
+    name: route-changed
   matchPolicy: Equivalent
   name: update.service.firebreak.dev
   rules:

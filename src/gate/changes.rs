@@ -9,6 +9,8 @@ use crate::base::object::Object;
 use crate::base::source::normalize;
 use crate::guard::update;
 
+const WITHOUT_DEPLOYER: &str = "so a tool that prunes would delete it";
+
 /// What has become of an object of the base revision.
 pub(super) enum Change<'p> {
     /// Its deployer still applies it.
@@ -16,6 +18,12 @@ pub(super) enum Change<'p> {
     /// Another workload runs its database, on the same claims. The object is the old workload with the pods of that one.
     TakenOver(&'p Placed, Object),
     Removed(Removal),
+}
+
+impl Change<'_> {
+    pub(super) fn keeps_spec_of(&self, old: &Placed) -> bool {
+        matches!(self, Self::Kept(new) if new.object.value()["spec"] == old.object.value()["spec"])
+    }
 }
 
 #[derive(Clone)]
@@ -234,11 +242,7 @@ fn removal(old: &Placed, added: &[&Placed], deployers: &Deployers<'_>) -> Remova
             }
             (None, None) => ("removes", String::new()),
         };
-    let ending_with = |pruning, outcome: &str| Removal {
-        pruning,
-        subject: "it".to_owned(),
-        phrases: [format!("the commit {verb} "), format!("{detail}, {outcome}")],
-    };
+
     // Helm's controller uninstalls the old release, whether or not anything prunes.
     let is_retargeted = |new: &&Placed| {
         new.is_applied
@@ -247,14 +251,26 @@ fn removal(old: &Placed, added: &[&Placed], deployers: &Deployers<'_>) -> Remova
                 || is_reinstalled(&old.object, &new.object))
     };
     if added.iter().any(is_retargeted) {
-        return ending_with(Pruning::Automatic, "and Flux uninstalls the old release");
+        let outcome = "and Flux uninstalls the old release";
+        return Removal::new(verb, &detail, Pruning::Automatic, outcome);
     }
     let Some(deployer) = &old.deployer else {
         let pruning =
             if deployers.applying.is_empty() { Pruning::Automatic } else { Pruning::Manual };
-        return ending_with(pruning, "so a tool that prunes would delete it");
+        return Removal::new(verb, &detail, pruning, WITHOUT_DEPLOYER);
     };
+
     let successor = deployers.successor(deployer, Place::of(old));
+    let (pruning, outcome) = outcome_of(old, deployer, successor);
+    Removal::new(verb, &detail, pruning, &outcome)
+}
+
+/// Returns what a deployer does with an object that it no longer finds, and the words for that.
+fn outcome_of(
+    old: &Placed,
+    deployer: &Deployer,
+    successor: Option<&Deployer>,
+) -> (Pruning, String) {
     let pruning = deployer.pruning(&old.object, successor);
     let who = match (pruning, successor) {
         (Pruning::Automatic, Some(_)) => format!("{deployer} deletes it"),
@@ -262,10 +278,27 @@ fn removal(old: &Placed, added: &[&Placed], deployers: &Deployers<'_>) -> Remova
         (Pruning::Manual, _) => format!("{deployer} deletes it once a user prunes"),
         (Pruning::Never, _) => format!("{deployer} leaves it in the cluster"),
     };
-    ending_with(pruning, &format!("and {who}"))
+    (pruning, format!("and {who}"))
 }
 
 impl Removal {
+    fn new(verb: &str, detail: &str, pruning: Pruning, outcome: &str) -> Self {
+        Self {
+            pruning,
+            subject: "it".to_owned(),
+            phrases: [format!("the commit {verb} "), format!("{detail}, {outcome}")],
+        }
+    }
+
+    /// Returns the removal of an object whose files go to another cluster, with those of its deployer.
+    pub(super) fn by_move(old: &Placed, cluster: &str) -> Self {
+        let (pruning, outcome) = match &old.deployer {
+            Some(deployer) => outcome_of(old, deployer, None),
+            None => (Pruning::Automatic, WITHOUT_DEPLOYER.to_owned()),
+        };
+        Self::new("moves", &format!(" to the cluster {cluster}"), pruning, &outcome)
+    }
+
     /// Says what the commit does, and what follows from that.
     pub(super) fn cause(&self) -> String {
         self.phrases.join(&self.subject)

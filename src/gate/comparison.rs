@@ -77,6 +77,9 @@ impl<'c> Comparison<'c> {
             if verdicts.is_empty() && self.changes_unknown_store(old, change) {
                 judgement.unknown_stores.insert(old.object.reference().to_string());
             }
+            if verdicts.is_empty() && self.changes_unknown_volume(old, change) {
+                judgement.unknown_volumes.insert(old.object.reference().name.clone());
+            }
 
             let locate = |verdict| Finding::at(place.source.clone(), verdict);
             judgement.findings.extend(verdicts.into_iter().map(locate));
@@ -86,8 +89,7 @@ impl<'c> Comparison<'c> {
     /// Whether the commit edits or removes something that may be a database, and that no guard has looked at.
     fn changes_unknown_store(&self, old: &Placed, change: &Change<'_>) -> bool {
         let object = &old.object;
-        let is_unchanged = matches!(change, Change::Kept(new) if new.object.value()["spec"] == object.value()["spec"]);
-        if is_unchanged || !unseen::may_be_store(object) || is_rendered(object) {
+        if change.keeps_spec_of(old) || !unseen::may_be_store(object) || is_rendered(object) {
             return false;
         }
 
@@ -96,6 +98,13 @@ impl<'c> Comparison<'c> {
         !update::concerns(&deletion, declared)
             && !update::concerns(&deletion, self.inventory())
             && update::declared_engine(object, Some(declared)).is_none()
+    }
+
+    /// Whether the commit edits or removes a PersistentVolume. Manifests do not say which claim it is bound to.
+    fn changes_unknown_volume(&self, old: &Placed, change: &Change<'_>) -> bool {
+        old.object.is("", "PersistentVolume")
+            && !self.commit.has_cluster
+            && !change.keeps_spec_of(old)
     }
 
     /// Returns the cluster or the snapshot, if one was given.

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::comparison::Declared;
+use super::unseen::asks_for_volume;
 use super::{Commit, Placed, Revision};
 use crate::api::policy::GROUP;
 use crate::base::object::{escape_to_one_line, short_list};
@@ -71,6 +72,12 @@ pub(super) fn of_commit(
         .map(|(revision, declared)| names_of_databases(commit, revision, declared));
     if commit.is_rendered {
         lines.extend(without_namespace(commit.after.objects));
+        if !after.is_empty() {
+            lines.push(
+                "not checked, because rendered output does not say: whether a database moves to another release or cluster"
+                    .to_owned(),
+            );
+        }
     }
 
     // The deployer may leave one in its cluster, which is no finding.
@@ -125,7 +132,7 @@ fn without_namespace(objects: &[Placed]) -> Option<String> {
     let lacks_it = |placed: &&Placed| {
         let object = &placed.object;
         object.value()["metadata"]["namespace"].is_null()
-            && may_hold_data(object)
+            && (may_hold_data(object) || asks_for_volume(&object.value()["spec"]))
             && declared_engine(object, None).is_some()
     };
     let references = objects.iter().filter(lacks_it).map(|placed| placed.object.reference());

@@ -41,8 +41,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::base::object::Object;
 use crate::base::source::SourceLocation;
-use changes::Change;
 pub(crate) use changes::removes_anything;
+use changes::{Change, Removal};
 pub(crate) use cluster_identity::ClusterIdentity;
 use comparison::{Comparison, Declared};
 pub(crate) use coverage::unprotected;
@@ -89,13 +89,22 @@ pub(crate) struct Judgement {
     pub(crate) unjudged: Vec<(String, String)>,
     /// The changed objects that may be databases.
     unknown_stores: BTreeSet<String>,
+    /// The changed PersistentVolumes that no guard has judged.
+    unknown_volumes: BTreeSet<String>,
 }
 
 /// Returns what a commit makes worse, apart from chaos and risks.
 pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
     let Commit { before, after, .. } = commit;
     let head: Vec<&Placed> = after.objects.iter().chain(commit.added_elsewhere).collect();
-    let changes = changes::between(before.objects, &head);
+    let mut changes = changes::between(before.objects, &head);
+    for (old, change) in &mut changes {
+        if let Change::Kept(new) = change
+            && let Some(cluster) = commit.other_cluster(old, new)
+        {
+            *change = Change::Removed(Removal::by_move(old, cluster));
+        }
+    }
 
     let mut judgement = Judgement::default();
     judgement.findings.extend(weakened::find(commit, &changes));
@@ -133,6 +142,7 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
     judgement.findings.extend(project::hidden_change(commit));
 
     judgement.remarks.extend(unseen::unknown_stores(&judgement));
+    judgement.remarks.extend(unseen::unknown_volumes(&judgement));
     judgement.remarks.extend(coverage::of_commit(commit, [&declared_before, &declared_after]));
     unseen::judge_unread(commit.unread_inputs, &mut judgement);
     judgement
@@ -160,6 +170,27 @@ impl<'c> Commit<'c> {
     /// Returns the world of a cluster that the commit deploys.
     fn world_after(&self, cluster: usize) -> Option<&'c World<'c>> {
         self.after.worlds.get(if self.has_cluster { 0 } else { cluster })
+    }
+
+    /// Returns the name of the cluster that an object moves to, if that stands for none of those that it was in.
+    fn other_cluster(&self, old: &Placed, new: &Placed) -> Option<&'c str> {
+        // The clusters of what was added elsewhere are counted among other files.
+        let is_checked = self.after.objects.as_ptr_range().contains(&std::ptr::from_ref(new));
+        if old.part == new.part || !is_checked || self.has_cluster {
+            return None;
+        }
+
+        let deployed = |placed: &Placed, revision: &'c Revision<'c>| -> Vec<&'c World<'c>> {
+            let worlds = placed.clusters.iter().filter_map(|cluster| revision.worlds.get(*cluster));
+            worlds.filter(|world| !world.identity.is_manual).collect()
+        };
+        let destinations = deployed(new, self.after);
+        if deployed(old, self.before).is_empty()
+            || destinations.iter().any(|world| self.was_in(old, world))
+        {
+            return None;
+        }
+        destinations.first().map(|world| world.identity.label())
     }
 
     /// Whether the base applies an object to the cluster that is `world` after the commit.

@@ -120,8 +120,12 @@ impl Deployer {
     }
 
     pub(crate) fn is_same(&self, other: &Self) -> bool {
+        self.has_object_of(other) && self.generated_for == other.generated_for
+    }
+
+    /// Whether they are the same, or come from the same ApplicationSet.
+    pub(crate) fn has_object_of(&self, other: &Self) -> bool {
         identity(&self.object) == identity(&other.object)
-            && self.generated_for == other.generated_for
     }
 
     fn kind(&self) -> &str {

@@ -22,6 +22,27 @@ const FIELDS: [(&str, bool); 8] = [
     ("/sources/1/targetRevision", true),
 ];
 
+/// Returns the first of those fields that a change edits, as a pointer from the spec.
+fn edited_field(old: &Object, new: &Object) -> Option<(String, bool)> {
+    let is_set = old.reference().kind == "ApplicationSet";
+    let prefix = if is_set { "/template/spec" } else { "" };
+    let [before, after] = [old, new].map(|deployer| &deployer.value()["spec"]);
+
+    let mut fields: Vec<(String, bool)> = FIELDS
+        .iter()
+        .map(|(field, is_ordinary)| (format!("{prefix}{field}"), *is_ordinary))
+        .collect();
+
+    // Generators that choose the cluster also change with each Application that is added.
+    let destination = &before["template"]["spec"]["destination"];
+    let is_generated = |key| destination[key].as_str().is_some_and(|text| text.contains("{{"));
+    if is_generated("server") || is_generated("name") {
+        fields.push(("/generators".to_owned(), true));
+    }
+
+    fields.into_iter().find(|(field, _)| before.pointer(field) != after.pointer(field))
+}
+
 pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
     let matters = |object: &Object| {
         object.is(GROUP, POLICY)
@@ -39,10 +60,7 @@ pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
         let Some(new) = successors.get(&(old.object.reference(), &old.part)) else {
             continue;
         };
-        let [before, after] = [old, new].map(|placed| &placed.object.value()["spec"]);
-        let Some((field, is_ordinary)) =
-            FIELDS.iter().find(|(field, _)| before.pointer(field) != after.pointer(field))
-        else {
+        let Some((field, is_ordinary)) = edited_field(&old.object, &new.object) else {
             continue;
         };
 
@@ -53,7 +71,7 @@ pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
         };
         let is_applied_by_it = |placed: &&&Placed| {
             let other = placed.deployer.as_ref();
-            other.is_some_and(|other| other.is_same(&deployer) && other.file == deployer.file)
+            other.is_some_and(|other| other.has_object_of(&deployer) && other.file == deployer.file)
         };
         let Some(applied) = at_stake.iter().find(is_applied_by_it) else {
             continue;
@@ -68,7 +86,7 @@ pub(super) fn find(base: &[Placed], head: &[Placed]) -> Vec<Finding> {
             remedy: format!(
                 "make sure that it stays as it is, and give the deployer the annotation `{RELAXED_BECAUSE}` with a new reason"
             ).into(),
-            enforcement: if *is_ordinary { Enforcement::Warn } else { Enforcement::Deny },
+            enforcement: if is_ordinary { Enforcement::Warn } else { Enforcement::Deny },
             ..Violation::new(Reason::PolicyWeakened)
         };
         let reason = reason_of(&new.object).filter(|reason| reason_of(&old.object) != Some(reason));

@@ -90,7 +90,7 @@ pub(super) fn may_be_store(object: &Object) -> bool {
     !is_declared_as_none && asks_for_volume(&object.value()["spec"])
 }
 
-fn asks_for_volume(value: &Value) -> bool {
+pub(super) fn asks_for_volume(value: &Value) -> bool {
     match value {
         Value::Object(fields) => fields
             .iter()
@@ -111,5 +111,19 @@ pub(super) fn unknown_stores(judgement: &Judgement) -> Option<String> {
         "not checked, because they have volumes but are not recognized as databases ({}): {}; if one is a database, give its workload the annotation `{DECLARATION}: ENGINE`",
         stores.len(),
         short_list(stores)
+    ))
+}
+
+/// Returns the line that names the changed PersistentVolumes.
+pub(super) fn unknown_volumes(judgement: &Judgement) -> Option<String> {
+    let volumes = &judgement.unknown_volumes;
+    if volumes.is_empty() {
+        return None;
+    }
+
+    Some(format!(
+        "warning: not checked, because only a cluster shows what a PersistentVolume holds ({}): {}; specify --context or --world",
+        volumes.len(),
+        short_list(volumes)
     ))
 }

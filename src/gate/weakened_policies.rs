@@ -21,6 +21,10 @@ pub(crate) fn reason_of(object: &Object) -> Option<&str> {
     object.annotation(RELAXED_BECAUSE).map(str::trim).filter(|reason| !reason.is_empty())
 }
 
+fn denies(policy: &Object) -> bool {
+    policy.value()["spec"]["enforcement"].as_str().is_none_or(|mode| mode == "Deny")
+}
+
 /// Returns a policy in Deny mode.
 pub(crate) fn as_enforced(policy: &Object) -> Object {
     let mut value = policy.value().clone();
@@ -154,6 +158,10 @@ fn of_replacements(
             .find(|(old, _)| old.is(GROUP, POLICY) && old.reference().name == *name)
             .map_or(built_in, |(old, _)| old);
 
+        if denies(replaced) && !denies(policy) {
+            found.extend(find(&[(replaced, source.clone())], &[(policy, source.clone())]));
+        }
+
         // Otherwise a policy could be relaxed in Audit mode, and then enforced without a reason.
         let [old, new] = [replaced, policy].map(as_enforced);
         if old != new && !weakening::find(&[built_in], &[&new]).is_empty() {
@@ -166,9 +174,6 @@ fn of_replacements(
 fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {
     let old: Vec<&Object> = before.iter().map(|(object, _)| *object).collect();
     let new: Vec<&Object> = after.iter().map(|(object, _)| *object).collect();
-    let denies = |policy: &Object| {
-        policy.value()["spec"]["enforcement"].as_str().is_none_or(|mode| mode == "Deny")
-    };
     let describe = |found: weakening::Weakening<'_>| {
         let shown = found.successor.unwrap_or(found.policy);
         let place = after.iter().chain(before).find(|(object, _)| *object == shown);

@@ -40,7 +40,6 @@ const SERDE_USERS: &[&str] = &[
     "src/base/source.rs",
     "src/base/yaml/json.rs",
     "src/recover/tables/",
-    "src/operators/",
     "src/cluster/k8s/",
     "src/server/recording/",
     "src/cli/help/",

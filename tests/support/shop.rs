@@ -29,6 +29,13 @@ metadata: {name: production}
 spec: {limits: {maxSharePercent: 25, respectBudgets: true}}
 ";
 
+/// Replaces the built-in policy, so that a review shows what the policy of a test does by itself.
+pub(crate) const BASELINE_WITHOUT_LIMITS: &str = "apiVersion: firebreak.dev/v1alpha1
+kind: BlastRadiusPolicy
+metadata: {name: baseline}
+spec: {}
+";
+
 /// Returns the YAML of a PodChaos with the action `pod-failure`.
 pub(crate) fn pod_failure(name: &str, mode: &str) -> String {
     format!(

@@ -80,7 +80,7 @@ typed! {
     pub(in crate::operators) struct Job<'v> {
         /// What the user has put into the annotation that asks for it. A scheduled backup has none.
         id: &'v str = "/id",
-        cron_job: &'v str = "/cronJobName",
+        cron_job_name: &'v str = "/cronJobName",
         repo: &'v str = "/repo",
         start_time: Option<Timestamp> = "/startTime",
         completion_time: Option<Timestamp> = "/completionTime",
@@ -134,7 +134,8 @@ impl<'v> Status<'v> {
     /// Returns the backups, each with a description.
     pub(in crate::operators) fn backups(&self) -> impl Iterator<Item = (String, &Job<'v>)> {
         let scheduled = self.scheduled_backups.iter();
-        let scheduled = scheduled.map(|job| (format!("scheduled backup {}", job.cron_job), job));
+        let scheduled =
+            scheduled.map(|job| (format!("scheduled backup {}", job.cron_job_name), job));
         let manual =
             self.manual_backup.iter().map(|job| (format!("manual backup {}", job.id), job));
         scheduled.chain(manual)

@@ -36,6 +36,16 @@ fn backup_settings(are_stores: bool) -> Vec<Resource> {
         .collect()
 }
 
+/// Returns the selector of the operators' own Deployments.
+fn operator_selector() -> Value {
+    let mut names: Vec<&str> =
+        DatabaseOperator::all().flat_map(|operator| operator.app_names).copied().collect();
+    names.sort_unstable();
+    names.dedup();
+
+    json!({"matchExpressions": [{"key": "app.kubernetes.io/name", "operator": "In", "values": names}]})
+}
+
 /// `is_sent_already` is the condition under which another webhook gets the update of an operator's resource.
 pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
     let condition = |condition: MatchCondition| (condition.name(), condition.expression());
@@ -58,11 +68,7 @@ pub(super) fn webhooks(is_sent_already: &str) -> Vec<Value> {
         rules(&["DELETE"], &[&[("apps", "deployments")]]),
         &[&is_by_user, &is_first],
     );
-    let mut names: Vec<&str> =
-        DatabaseOperator::all().flat_map(|operator| operator.app_names).copied().collect();
-    names.sort_unstable();
-    names.dedup();
-    of_operator["objectSelector"] = json!({"matchExpressions": [{"key": "app.kubernetes.io/name", "operator": "In", "values": names}]});
+    of_operator["objectSelector"] = operator_selector();
 
     let pauses = DatabaseOperator::all().flat_map(|operator| operator.data.pause_annotations);
     let keys: Vec<&str> = pauses.copied().chain([RESTARTED_AT]).collect();

@@ -15,6 +15,7 @@ use super::console::{Console, form};
 use crate::server::webhook::record;
 use crate::server::webhook::validating::{review, send};
 use crate::support::command::TempDir;
+use crate::support::shop::BASELINE_WITHOUT_LIMITS;
 use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one, shop};
 
 fn own(kind: &str, spec: &str) -> String {
@@ -153,10 +154,7 @@ async fn every_caller_gives_the_same_verdict_on_every_kind() {
 async fn review_and_replay_agree_with_the_other_callers_on_every_kind() {
     let dir = shop();
     dir.add("lax.yaml", &own("BlastRadiusPolicy", "{}"));
-
-    // Without a policy of its name, the built-in one would deny in both versions.
-    let open = json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "BlastRadiusPolicy", "metadata": {"name": "baseline"}, "spec": {}});
-    dir.add("open.yaml", &open.to_string());
+    dir.add("open.yaml", BASELINE_WITHOUT_LIMITS);
 
     let pods = (0..10).map(|ordinal| json!({"apiVersion": "v1", "kind": "Pod",
         "metadata": {"name": format!("ledger-{ordinal}"), "namespace": "payments", "labels": {"app": "ledger"},

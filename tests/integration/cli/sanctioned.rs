@@ -82,7 +82,7 @@ fn plan_measures_the_runs_of_an_experiment() {
 fn review_finds_an_experiment_that_is_newly_denied() {
     let dir = files(&deletes(2));
     for (file, minimum) in [("before.json", 1), ("after.json", 3)] {
-        let policy = blast_radius_policy("p", &json!({"limits": {"minHealthy": minimum}}));
+        let policy = blast_radius_policy("baseline", &json!({"limits": {"minHealthy": minimum}}));
         dir.add(file, &policy.to_string());
     }
     let versions = ["--from", "before.json", "--to", "after.json"];

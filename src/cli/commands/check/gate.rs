@@ -188,13 +188,14 @@ impl<'g> Gate<'g> {
         let (judgement, doubt) = self.compare(&before, &objects, &clusters, overrides)?;
         let mut output = CheckOutput::of(clusters, objects);
         output.add_findings(judgement.findings);
-        output.loaded.failures.extend(doubt);
         for (file, message) in judgement.unjudged {
             let failures = &mut output.loaded.failures;
             if failures.iter().all(|failure| failure.file != file) {
                 failures.push(InputFailure::at(SourceLocation::without_line(&file), message));
             }
         }
+        // This comes last, or it would hide why its file cannot be rendered.
+        output.loaded.failures.extend(doubt);
 
         let name = &self.base.checkout.name;
         output.notes.extend(self.base.lag_note());

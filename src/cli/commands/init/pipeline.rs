@@ -13,11 +13,16 @@ use crate::cli::inputs::repository::walk::PathFilter;
 
 const RENDER_WITH_ARGO: &str = r#"argocd app manifests NAME --revision "$(git rev-parse HEAD)""#;
 
+/// Finds the bundles of each side anew, because a repository gains and loses them all the time.
+const RENDER_WITH_FLEET: &str = r#"git ls-files ':(glob)**/fleet.y*ml' | while read -r file; do echo ---; fleet test "$(dirname "$file")"; done"#;
+
 /// What keeps firebreak from seeing all of a repository by itself.
 #[derive(Default)]
 struct Needs {
     /// The tools that it does not imitate, each with a command that prints manifests.
     renderers: BTreeSet<(&'static str, String)>,
+    /// Patterns of the files from which those commands start.
+    rendered_inputs: BTreeSet<String>,
     /// The directories of the charts that have dependencies.
     wrapper_charts: BTreeSet<String>,
     has_flux_charts: bool,
@@ -36,13 +41,26 @@ fn render_command(tool: Tool, file: &Path) -> Option<String> {
             Some(format!("helmfile --file {} template", quoted(dir)))
         }
         Tool::Helmfile => Some(format!("helmfile --file {} template", quoted(file))),
-        Tool::Fleet => Some(format!("fleet test {}", quoted(dir))),
+        Tool::Fleet => Some(RENDER_WITH_FLEET.to_owned()),
         Tool::Jsonnet if file.ends_with("jsonnetfile.json") => None,
         Tool::Jsonnet if dir.join("spec.json").is_file() => {
             Some(format!("tk show --dangerous-allow-redirect {}", quoted(dir)))
         }
         Tool::Jsonnet => Some(format!("jsonnet --yaml-stream --jpath vendor {}", quoted(file))),
     }
+}
+
+/// Returns the pattern that leaves out what the command for this file renders, and nothing that it does not.
+fn input_pattern(tool: Tool, file: &Path) -> String {
+    match (tool, file.parent()) {
+        (Tool::Fleet, _) => "fleet.y*ml".to_owned(),
+        (Tool::Helmfile, Some(dir)) if dir.ends_with("helmfile.d") => anchored(dir),
+        (Tool::Helmfile | Tool::Jsonnet, _) => anchored(file),
+    }
+}
+
+fn anchored(path: &Path) -> String {
+    Path::new(".").join(normalize(path)).display().to_string()
 }
 
 impl Needs {
@@ -56,6 +74,7 @@ impl Needs {
                 needs
                     .renderers
                     .extend(render_command(tool, &file).map(|command| (tool.name(), command)));
+                needs.rendered_inputs.insert(input_pattern(tool, &file));
             } else if file.ends_with("Chart.yaml") && has_line("dependencies:") {
                 needs.wrapper_charts.extend(file.parent().map(quoted));
             }
@@ -63,6 +82,7 @@ impl Needs {
             let is_of_argo = has_line("kind: Application") || has_line("kind: ApplicationSet");
             if is_of_argo && text.lines().any(|line| line.trim() == "plugin:") {
                 needs.renderers.insert(("the plugins of Argo CD", RENDER_WITH_ARGO.to_owned()));
+                needs.rendered_inputs.insert(anchored(&file));
             }
             needs.has_flux_charts |= has_line("kind: HelmRelease");
             needs.has_argo_charts |= has_line("kind: ApplicationSet")
@@ -72,8 +92,8 @@ impl Needs {
     }
 }
 
-/// Writes the commands that gate a pull request. `policies` are the files with the policies of the project in `dir`.
-pub(super) fn write(dir: &Path, policies: &Path, out: &mut dyn Write) -> io::Result<()> {
+/// Writes the commands that gate a pull request of the project in `dir`.
+pub(super) fn write(dir: &Path, out: &mut dyn Write) -> io::Result<()> {
     let needs = Needs::of(dir);
     let branch = main_branch();
     let branch = shell_quote(&branch);
@@ -86,13 +106,19 @@ pub(super) fn write(dir: &Path, policies: &Path, out: &mut dyn Write) -> io::Res
         let commands: Vec<&str> =
             needs.renderers.iter().map(|(_, command)| command.as_str()).collect();
         write_rendering(&commands, &branch, out)?;
-        writeln!(out, "  firebreak check {} --base {branch}", quoted(policies))?;
+
+        // An input that is added later is not among these, so the gate refuses it until it is rendered too.
+        write!(out, "  firebreak check --base {branch}")?;
+        for pattern in &needs.rendered_inputs {
+            write!(out, " --exclude {}", shell_quote(pattern))?;
+        }
+        writeln!(out)?;
 
         let tools: BTreeSet<&str> = needs.renderers.iter().map(|(tool, _)| *tool).collect();
         return writeln!(
             out,
             "\nfirebreak does not render {}, so it compares the output. Make `render` print all that one cluster gets, with the options \
-             that you deploy with, and repeat the comparison for each cluster. The last line gates the policies.\n\n\
+             that you deploy with, and repeat the comparison for each cluster. The last line gates the policies and all other files.\n\n\
              To see what is wrong today, give that output to `firebreak risks`.",
             Vec::from_iter(tools).join(" or ")
         );
@@ -105,15 +131,26 @@ pub(super) fn write(dir: &Path, policies: &Path, out: &mut dyn Write) -> io::Res
     }
 
     let remote = [
-        (needs.has_flux_charts, "HelmReleases", "flux-local build all --enable-helm ."),
-        (needs.has_argo_charts, "Applications and ApplicationSets", RENDER_WITH_ARGO),
+        (
+            needs.has_flux_charts,
+            "HelmReleases",
+            "flux-local build all --enable-helm .",
+            "`pip install flux-local` installs that renderer.",
+        ),
+        (
+            needs.has_argo_charts,
+            "Applications and ApplicationSets",
+            RENDER_WITH_ARGO,
+            "Repeat the `argocd` line with the NAME of each Application. It needs a login to Argo CD.",
+        ),
     ];
-    for (_, kinds, command) in remote.iter().filter(|(is_used, ..)| *is_used) {
+    for (_, kinds, command, hint) in remote.iter().filter(|(is_used, ..)| *is_used) {
         writeln!(
             out,
             "\nOf the remote charts of {kinds}, that sees only the values. To compare their templates too, add:\n"
         )?;
         write_rendering(&[command], &branch, out)?;
+        writeln!(out, "\n{hint}")?;
     }
     writeln!(
         out,

@@ -87,7 +87,7 @@ pub(super) fn set_up(project_file: Option<&Path>, out: &mut dyn Write) -> anyhow
         writeln!(out, "Wrote `{}` to {}.", settings.join("` and `"), file.display())?;
     }
 
-    pipeline::write(dir, own_policies.as_deref().unwrap_or(&draft_file), out)?;
+    pipeline::write(dir, out)?;
     Ok(Outcome::Fine)
 }
 

@@ -9,6 +9,7 @@ use super::text::{
 };
 use crate::base::source::SourceLocation;
 use crate::cli::report::formats::markdown::{code, escape};
+use crate::guard::policy::Reason;
 
 /// Frame of the table of objects.
 const TABLE: ListFrame<'_> = ("| object | before | after | why |\n|---|---|---|---|\n", "", "\n");
@@ -74,7 +75,9 @@ fn row(change: &ObjectChange) -> String {
 fn reasons_cell(change: &ObjectChange) -> String {
     let all: Vec<String> = diff_violations(&change.before, &change.after)
         .map(|(sign, it)| {
-            let prefix = if sign == '-' { "no longer " } else { "" };
+            // A weakening is listed as if the old policy had denied the new one.
+            let is_lifted = sign == '-' && it.reason != Reason::PolicyWeakened.name();
+            let prefix = if is_lifted { "no longer " } else { "" };
             format!("{prefix}{}: {}", code(&it.reason), escape(&it.message))
         })
         .collect();

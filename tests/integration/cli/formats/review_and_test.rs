@@ -5,6 +5,7 @@ use serde_json::Value;
 
 use super::{annotations, assert_golden, gitlab, junit, results, validated_sarif_run};
 use crate::support::command::{CommandOutput, TempDir};
+use crate::support::shop::BASELINE_WITHOUT_LIMITS;
 use crate::support::shop::{LEDGER, POLICY, assert_output, kill_half, kill_one};
 
 /// The formats shared with `check`, except Markdown, which has its own tests.
@@ -37,6 +38,8 @@ fn versions() -> TempDir {
     TempDir::with(&[
         ("old/policy.yaml", &policy("maxPods: 2")),
         ("new/policy.yaml", &policy("maxPods: 6, maxDuration: 6m, minHealthy: 1")),
+        ("old/baseline.yaml", BASELINE_WITHOUT_LIMITS),
+        ("new/baseline.yaml", BASELINE_WITHOUT_LIMITS),
         ("world/ledger.yaml", LEDGER),
         ("chaos/half.yaml", &kill_half()),
         ("chaos/long.yaml", &long),
@@ -101,8 +104,8 @@ fn review_points_at_the_limit_that_changed_the_verdict() {
     assert_finding(&run, "NewlyDenied", "error", "new/policy.yaml", 4);
     assert_finding(&run, "NewlyAllowed", "error", "new/policy.yaml", 4);
     assert_finding(&run, "LimitUnused", "note", "new/policy.yaml", 4);
-    // The new version has no policy, so there is no limit to point at.
-    let gone = ["review", "--from", "old", "--to", "world", "chaos", "world"];
+    // The new version lacks the policy, so there is no limit to point at.
+    let gone = ["review", "--from", "old", "--to", "new/baseline.yaml", "chaos", "world"];
     let run = validated_sarif_run(&run_with_format(&dir, &gone, "sarif").json());
     assert_finding(&run, "NewlyAllowed", "error", "chaos/half.yaml", 1);
     // A change that `--fail-on` does not select is a warning.

@@ -38,15 +38,12 @@ fn commit_of_init_passes_its_own_gate_and_later_dangers_do_not() {
 }
 
 #[test]
-fn draft_is_the_built_in_policy_in_audit_mode() {
+fn draft_is_the_built_in_policy() {
     let repository = initialized();
     let built_in = source("policies/baseline.yaml").text;
     let (_, policies) = built_in.split_once("---").unwrap();
     let draft = text(&repository, DRAFT);
-    assert!(
-        draft.replace("enforcement: Audit", "enforcement: Deny").ends_with(policies),
-        "{draft}"
-    );
+    assert!(draft.ends_with(policies), "{draft}");
     assert_eq!(repository.0.run(&["init", "policy"]).out, draft);
 }
 

@@ -101,6 +101,54 @@ fn database_that_every_sync_recreates_fails() {
 }
 
 #[test]
+fn application_set_of_a_database_is_not_redirected_in_silence() {
+    let set = |server: &str, element: &str| {
+        let application = json!({"source": {"path": "apps"}, "destination": {"server": server}});
+        let spec = json!({"generators": [{"list": {"elements": [{"url": element}]}}],
+            "template": {"metadata": {"name": "apps"}, "spec": application}});
+        in_shop("argoproj.io/v1alpha1", "ApplicationSet", "apps", &json!({"spec": spec}))
+    };
+    let edit = |before, after| gate(deployed_by(&before).write(SYNC_FILE, &after));
+
+    let in_template = edit(set("https://one.example", ""), set("https://two.example", ""));
+    assert_output(&in_template, 1, &["edits spec.template.spec.destination.server"]);
+
+    let in_generator =
+        edit(set("{{url}}", "https://one.example"), set("{{url}}", "https://two.example"));
+    assert_output(&in_generator, 0, &["edits spec.generators", "Cluster shop/orders"]);
+}
+
+#[test]
+fn deployer_that_moves_to_another_cluster_removes_its_databases() {
+    let deployer = |name: &str| {
+        let spec = json!({"path": name, "prune": true});
+        merged(flux("apps", &spec), &json!({"metadata": {"name": name}}))
+    };
+    let settings = |name| in_shop("v1", "ConfigMap", name, &json!({}));
+    let repository = Repository::with(&[
+        ("clusters/east/apps.yaml", &deployer("apps")),
+        ("clusters/east/tools.yaml", &deployer("tools")),
+        ("clusters/west/tools.yaml", &deployer("tools")),
+        ("tools/settings.yaml", &settings("tools")),
+        (DATABASE_FILE, &database("orders")),
+    ]);
+
+    repository.git(&["mv", "clusters/east/apps.yaml", "clusters/east/shop.yaml"]);
+    assert_passes(&repository.check(&[]));
+
+    repository.git(&["mv", "clusters/east/shop.yaml", "clusters/west/apps.yaml"]);
+    assert_output(
+        &repository.check(&[]),
+        1,
+        &["moves it to the cluster west", "DeletionWithoutBackup"],
+    );
+
+    repository.git(&["mv", "clusters/west/apps.yaml", "clusters/east/apps.yaml"]);
+    repository.git(&["mv", "clusters/east", "clusters/north"]);
+    assert_passes(&repository.check(&[]));
+}
+
+#[test]
 fn deployer_of_a_database_is_not_redirected_in_silence() {
     let repository = deployed_by(&argo(&json!({})));
     let elsewhere = argo(&json!({"destination": {"name": "other"}}));

@@ -118,7 +118,9 @@ fn first_baseline_that_is_laxer_than_the_built_in_one_is_a_weakening() {
     );
     let without_edition = policy(&json!({"limits": {"maxDuration": "1m"}}));
 
-    for lax in [&failovers, &without_edition] {
+    let watching = policy(&json!({"edition": 2027, "enforcement": "Audit"}));
+
+    for lax in [&failovers, &without_edition, &watching] {
         assert_output(&gate(repository().write("policy.yaml", lax)), 1, &["PolicyWeakened"]);
     }
 

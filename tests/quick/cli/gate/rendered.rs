@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::{DATABASE_FILE, Repository, assert_lacks, assert_output, assert_passes, database};
 use super::{flux, gate, in_shop, repository};
-use crate::support::command::TempDir;
+use crate::support::command::{CommandOutput, TempDir, binary};
 use crate::support::objects::{list_of, merged};
 use crate::support::source::source;
 
@@ -120,43 +120,92 @@ fn inputs_of_another_tool_that_name_no_database_are_only_listed() {
     assert_output(&repository.check(&[]), 0, &["not rendered, but naming no database (1)"]);
 }
 
-#[test]
-fn lines_that_init_prints_for_helmfile_catch_the_removal_of_a_release() {
-    let repository = Repository::with(&[]);
-    let outer = TempDir::with(&[]);
-    repository.remove("policy.yaml").0.add("helmfile.yaml", HELMFILE);
-    repository.0.add("rendered.txt", &list_of(&[database("orders"), settings()]).to_string());
-    repository.git(&["branch", "--move", "--force", "main"]);
-    let printed = repository.0.run(&["init"]).out;
-    repository.commit();
-
-    let lines: Vec<&str> = printed.lines().filter_map(|line| line.strip_prefix("  ")).collect();
-    let in_guide = lines.join("\n").replace(" main", " origin/main");
-    assert!(source("docs/guides/ci.md").text.contains(&in_guide), "{in_guide}");
-
-    // This stand-in for helmfile prints a file of the revision.
-    let script = format!(
-        "git clone --quiet \"$1\" work && cd work && eval \"$3\"\nhelmfile() {{ cat rendered.txt; }}\nprogram=$2\nfirebreak() {{ \"$program\" \"$@\"; }}\n{}",
-        lines.join("\n")
-    );
-    let run_pipeline = |edit: &str| {
-        let mut shell = outer.command("sh");
-        shell.args(["-c", &format!("export TMPDIR=$PWD; rm -rf work\n{script}"), "sh"]);
-        shell.arg(repository.0.path()).arg(crate::support::command::binary()).arg(edit);
-        shell.output().unwrap().into()
-    };
-
-    assert_output(&run_pipeline("true"), 0, &["databases: 1 before, 1 after"]);
-    let removal = format!("echo '{}' > rendered.txt", settings());
-    assert_output(&run_pipeline(&removal), 1, &["Cluster shop/orders is denied"]);
+/// A repository, and the lines that `init` has printed for it.
+struct Pipeline {
+    repository: Repository,
+    lines: String,
 }
 
+impl Pipeline {
+    /// These stand in for the renderers, and print a file of the revision.
+    const RENDERERS: &str = r#"
+        helmfile() { cat "$(dirname "$2")/rendered.txt"; }
+        fleet() { cat "$2/rendered.txt"; echo; }
+    "#;
+
+    fn of(files: &[(&str, &str)]) -> Self {
+        let repository = Repository::with(&[]);
+        repository.remove("policy.yaml");
+        for (file, text) in files {
+            repository.0.add(file, text);
+        }
+        repository.git(&["branch", "--move", "--force", "main"]);
+        let printed = repository.0.run(&["init"]).out;
+        repository.commit();
+
+        let lines: Vec<&str> = printed.lines().filter_map(|line| line.strip_prefix("  ")).collect();
+        Self { repository, lines: lines.join("\n") }
+    }
+
+    /// Runs the lines in a clone that a shell command has changed.
+    fn run_after(&self, edit: &str) -> CommandOutput {
+        let script = [
+            r#"export TMPDIR=$PWD; git clone --quiet "$1" work && cd work && eval "$3""#,
+            r#"program=$2; firebreak() { "$program" "$@"; }"#,
+            Self::RENDERERS,
+            &self.lines,
+        ];
+
+        let outer = TempDir::with(&[]);
+        let mut shell = outer.command("sh");
+        shell.args(["-c", &script.join("\n"), "sh"]);
+        shell.arg(self.repository.0.path()).arg(binary()).arg(edit);
+        shell.output().unwrap().into()
+    }
+}
+
+#[test]
+fn lines_that_init_prints_for_helmfile_catch_the_removal_of_a_release() {
+    let pipeline = Pipeline::of(&[
+        ("deploy/helmfile.yaml", HELMFILE),
+        ("deploy/rendered.txt", &list_of(&[database("orders"), settings()]).to_string()),
+        ("plain/db.yaml", &database("sales").to_string()),
+    ]);
+    let in_guide = pipeline.lines.replace(" main", " origin/main").replace("deploy/", "");
+    assert!(source("docs/guides/ci.md").text.contains(&in_guide), "{in_guide}");
+
+    assert_output(&pipeline.run_after("true"), 0, &["databases: 1 before, 1 after"]);
+    assert_output(&pipeline.run_after("echo '# More.' >> deploy/helmfile.yaml"), 0, &[]);
+
+    let removal = format!("echo '{}' > deploy/rendered.txt", settings());
+    assert_output(&pipeline.run_after(&removal), 1, &["Cluster shop/orders is denied"]);
+
+    // The renderer prints neither of these.
+    assert_output(&pipeline.run_after("rm plain/db.yaml"), 1, &["Cluster shop/sales is denied"]);
+    let another = pipeline.run_after("mkdir more; cp deploy/helmfile.yaml more");
+    assert_output(&another, 2, &["more/helmfile.yaml", "does not render helmfile"]);
+}
+
+#[test]
+fn lines_that_init_prints_for_fleet_follow_the_bundles() {
+    let bundle = "helm: {chart: postgresql}\n";
+    let pipeline = Pipeline::of(&[
+        ("orders/fleet.yaml", bundle),
+        ("orders/rendered.txt", &database("orders").to_string()),
+    ]);
+    assert_output(&pipeline.run_after("git mv orders 'new place'"), 0, &["1 before, 1 after"]);
+
+    pipeline.repository.0.add("sales/fleet.yaml", bundle);
+    pipeline.repository.0.add("sales/rendered.txt", &database("sales").to_string());
+    pipeline.repository.commit();
+    assert_output(&pipeline.run_after("git rm -r sales"), 1, &["Cluster shop/sales is denied"]);
+}
 fn release(chart: &str, version: &str, values: &Value) -> Value {
     let spec = json!({"chart": {"spec": {"chart": chart, "version": version}}, "values": values});
     in_shop("helm.toolkit.fluxcd.io/v2", "HelmRelease", "orders", &json!({"spec": spec}))
 }
 
-fn upgrade(before: &[Value], after: &[Value]) -> crate::support::command::CommandOutput {
+fn upgrade(before: &[Value], after: &[Value]) -> CommandOutput {
     let repository = Repository::with(&[
         ("sync.yaml", &flux("apps", &json!({}))),
         ("apps/db.yaml", &list_of(before)),
@@ -245,7 +294,7 @@ mod long {
 fn init_prints_a_renderer_for_each_tool_that_it_finds() {
     let with_plugin = "kind: Application\nspec:\n  source:\n    plugin:\n      name: sops\n";
     for (file, text, command) in [
-        ("db/fleet.yaml", "helm: {chart: postgresql}\n", "fleet test db"),
+        ("db/fleet.yaml", "helm: {chart: postgresql}\n", "fleet test"),
         ("main.jsonnet", "[]\n", "jsonnet --yaml-stream --jpath vendor main.jsonnet"),
         ("release.yaml", "kind: HelmRelease\n", "flux-local build all"),
         ("set.yaml", "kind: ApplicationSet\n", "argocd app manifests"),
@@ -313,6 +362,19 @@ fn changed_store_that_is_not_recognized_is_named() {
 }
 
 #[test]
+fn changed_persistent_volume_is_named() {
+    let volume = |policy: &str| {
+        [json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "disk"},
+            "spec": {"persistentVolumeReclaimPolicy": policy}})]
+    };
+    let named = "what a PersistentVolume holds (1): disk";
+
+    assert_output(&upgrade(&volume("Retain"), &volume("Delete")), 0, &[named]);
+    assert_output(&upgrade(&volume("Retain"), &[settings()]), 0, &[named]);
+    assert_lacks(&upgrade(&volume("Retain"), &volume("Retain")), "PersistentVolume");
+}
+
+#[test]
 fn settings_of_a_fleet_bundle_bear_on_its_plain_manifests() {
     let repository = Repository::with(&[]);
     repository.0.add("photos/fleet.yaml", "defaultNamespace: photos\n");
@@ -338,8 +400,18 @@ fn rendered_database_without_a_namespace_gets_a_warning() {
     assert_output(
         &compare(bare),
         0,
-        &["another namespace, where they would start empty: Cluster orders"],
+        &[
+            "another namespace, where they would start empty: Cluster orders",
+            "another release or cluster",
+        ],
     );
+
+    let volume = json!({"name": "data", "persistentVolumeClaim": {"claimName": "data"}});
+    let pod =
+        json!({"containers": [{"name": "main", "image": "postgres:16"}], "volumes": [volume]});
+    let deployment = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "orders"},
+        "spec": {"template": {"spec": pod}}});
+    assert_output(&compare(deployment), 0, &["start empty: Deployment orders"]);
 }
 
 #[test]

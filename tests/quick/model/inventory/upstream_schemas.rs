@@ -122,5 +122,5 @@ fn each_field_that_is_read_into_a_struct_is_in_a_crd() {
 
     // The operator for MongoDB has added `status.snapshots` since the release whose CRDs these are.
     let newer = "firebreak::operators::percona::resources::Snapshot.name";
-    assert_eq!(Vec::from_iter(is_found.into_keys()), [newer]);
+    assert_eq!(is_found.into_keys().collect::<Vec<_>>(), [newer]);
 }
