@@ -2,25 +2,48 @@
 
 use super::controller::sender_pod;
 use super::undeclared::is_member;
-use super::{JudgeContext, Pass, Verdict};
+use super::{JudgeContext, Pass, Verdict, deny_under_policies};
 use crate::base::advice::{Advice, advice, command};
 use crate::base::object::Object;
 use crate::chaos::run_job::RUN_UID_LABEL;
 use crate::chaos::{self, Effect, Experiment};
 use crate::guard::blast;
 use crate::guard::policy::{Enforcement, Reason, Violation};
+use crate::model::assessment::Assessment;
 
 pub(super) const ALREADY_DOWN: Pass = Pass::harmless("the member is already down");
+
+const ROLLOUT_COMES_FIRST: &str =
+    "a rollout is about to restart this member; retry in a few seconds";
 
 impl JudgeContext<'_> {
     /// Allows the removal of a member that is down. Forcing it still gets its warning, because a
     /// member on a node that is cut off only looks down.
     pub(super) fn pass_repair(self) -> Verdict {
+        // Kubernetes evicts by name. If another webhook holds the request up, it would take the pod's
+        // replacement, just when the rollout has gone on to the next member.
+        if self.is_about_to_be_rolled_out() {
+            let reason = Reason::InventoryUnavailable;
+            return deny_under_policies(self.policies, self.request, reason, ROLLOUT_COMES_FIRST);
+        }
+
         let warnings = chaos::force_note(self.request.grace).as_ref().map(super::explain::note);
         Verdict {
             warnings: Vec::from_iter(warnings.map(Advice::from)),
             ..Verdict::passed(self.request, ALREADY_DOWN)
         }
+    }
+
+    /// Whether the member still runs, and counts as down only because an admitted rollout begins with it.
+    fn is_about_to_be_rolled_out(self) -> bool {
+        let Self { request, inventory, now, .. } = self;
+        let Some(member) = inventory.find_pod(&request.target.namespace, &request.target.name)
+        else {
+            return false;
+        };
+
+        let database = Assessment::of(inventory, inventory.group(inventory.pod(member).group), now);
+        database.is_some_and(|database| database.is_rolling_out() && database.is_reserved(member))
     }
 
     /// Returns why a removal is not judged, if it is not.

@@ -206,6 +206,19 @@ async fn no_admitted_sequence_takes_the_quorum() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn first_member_of_a_rollout_is_not_evicted_while_it_runs() {
+    let mut simulation = Simulation::new(1);
+    let first = simulation.cluster.size() - 1;
+
+    let rollout = simulation.ask(Action::Restart).await.unwrap();
+    assert_eq!(rollout.decision, Decision::Allow);
+
+    let eviction = simulation.ask(Action::Evict(first)).await.unwrap();
+    assert_eq!(eviction.decision, Decision::Deny);
+    assert!(eviction.violations[0].message.contains("a rollout is about to restart this member"));
+}
+
+#[tokio::test(start_paused = true)]
 async fn every_drain_of_a_healthy_database_ends() {
     for seed in seeds(10) {
         let mut simulation = Simulation::new(seed);
