@@ -143,6 +143,7 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
 
     judgement.remarks.extend(unseen::unknown_stores(&judgement));
     judgement.remarks.extend(unseen::unknown_volumes(&judgement));
+    judgement.remarks.extend(unseen::moved_deployers(&changes));
     judgement.remarks.extend(coverage::of_commit(commit, [&declared_before, &declared_after]));
     unseen::judge_unread(commit.unread_inputs, &mut judgement);
     judgement

@@ -1,9 +1,13 @@
 //! What a commit changes out of the gate's sight: inputs that could not be read, and stores that it does not know.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 
-use super::Judgement;
+use super::changes::Change;
+use super::{Judgement, Placed};
 use crate::base::object::{Object, short_list};
+use crate::guard::deletion::may_hold_data;
 use crate::model::inventory::DECLARATION;
 use crate::operators::DatabaseOperator;
 
@@ -125,5 +129,32 @@ pub(super) fn unknown_volumes(judgement: &Judgement) -> Option<String> {
         "warning: not checked, because only a cluster shows what a PersistentVolume holds ({}): {}; specify --context or --world",
         volumes.len(),
         short_list(volumes)
+    ))
+}
+
+/// Returns the line that names the databases whose deployer moves to another directory. Many repositories
+/// have a directory for each cluster, and nothing in the files says so.
+pub(super) fn moved_deployers(changes: &[(&Placed, Change<'_>)]) -> Option<String> {
+    let mut moved = BTreeSet::new();
+    for (old, change) in changes {
+        let Change::Kept(new) = change else { continue };
+        let reference = old.object.reference();
+
+        if old.deployer.is_some()
+            && old.part.parent() != new.part.parent()
+            && !reference.namespace.is_empty()
+            && may_hold_data(&old.object)
+        {
+            moved.insert(format!("{reference} to {}", new.part.display()));
+        }
+    }
+    if moved.is_empty() {
+        return None;
+    }
+
+    Some(format!(
+        "warning: not checked, because their deployer moves to another directory ({}): {}; if that is of another cluster, the old cluster loses them",
+        moved.len(),
+        short_list(&moved)
     ))
 }

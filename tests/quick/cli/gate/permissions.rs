@@ -149,6 +149,27 @@ fn deployer_that_moves_to_another_cluster_removes_its_databases() {
 }
 
 #[test]
+fn deployer_that_moves_to_another_directory_is_named() {
+    let deployer = flux("apps", &json!({"path": "apps", "prune": true}));
+    let repository = Repository::with(&[
+        ("nodes/monitoring/apps.yaml", &deployer),
+        (DATABASE_FILE, &database("orders")),
+    ]);
+
+    repository.git(&["mv", "nodes/monitoring/apps.yaml", "nodes/monitoring/shop.yaml"]);
+    let renamed = repository.check(&[]);
+    assert_passes(&renamed);
+    assert_lacks(&renamed, "another directory");
+
+    repository.git(&["mv", "nodes/monitoring", "nodes/testing"]);
+    assert_output(
+        &repository.check(&[]),
+        0,
+        &["moves to another directory (1): Cluster shop/orders to nodes/testing/shop.yaml"],
+    );
+}
+
+#[test]
 fn deployer_of_a_database_is_not_redirected_in_silence() {
     let repository = deployed_by(&argo(&json!({})));
     let elsewhere = argo(&json!({"destination": {"name": "other"}}));
