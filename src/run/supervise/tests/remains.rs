@@ -60,7 +60,10 @@ fn step_is_not_deleted_while_its_workflow_would_create_it_again() {
 fn command_after_a_refusal_is_one_that_chaos_mesh_accepts() {
     let chaos = [recorded(&failure("a"), &[1], "Injected")];
     for (kind, expected) in [
-        (StopErrorKind::UpdateRefused, Some("kubectl delete podchaos.chaos-mesh.org/a -n db")),
+        (
+            StopErrorKind::UpdateRefused,
+            Some("kubectl --context CONTEXT delete podchaos.chaos-mesh.org/a -n db"),
+        ),
         (StopErrorKind::ToolDown, None),
     ] {
         assert_eq!(progress(&chaos, &failed(kind)).command.as_deref(), expected);
@@ -108,7 +111,10 @@ fn engine_is_not_stopped_while_its_pods_run() {
         assert!(active(&objects).contains(&"e".to_owned()));
         let progress = progress(&objects, &Attempt::NotSent);
         assert_eq!(progress.state, StopState::Stopping);
-        assert_eq!(progress.command.unwrap(), "kubectl delete pod,job -n db -l chaosUID=uid-e");
+        assert_eq!(
+            progress.command.unwrap(),
+            "kubectl --context CONTEXT delete pod,job -n db -l chaosUID=uid-e"
+        );
     }
     assert_eq!(progress(&[engine], &Attempt::NotSent).state, StopState::Stopped);
 }

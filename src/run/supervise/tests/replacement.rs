@@ -47,7 +47,7 @@ fn one_pod_is_named_at_a_time_and_the_primary_never_before_a_switchover() {
         ("P", &[], 60, Some(0), "BUT that may cause an outage"),
     ] {
         let entry = advice(&all, states, replaced, seconds).remove(0);
-        let command = pod.map(|pod| format!("kubectl delete pod/pg-{pod} -n db"));
+        let command = pod.map(|pod| format!("kubectl --context CONTEXT delete pod/pg-{pod} -n db"));
         assert!(
             entry.command == command && entry.message.contains(part),
             "{states} {replaced:?}: {entry:?}"
@@ -75,5 +75,8 @@ fn repeated_stop_skips_a_pod_that_was_replaced_after_the_injection() {
     let mut entries = [progress(&chaos, &Attempt::NotSent)];
     Overdue { existing: &cluster.chaos(), since: ago(30), now: now() }
         .advise(&mut entries, &cluster.inventory);
-    assert_eq!(entries[0].command.as_deref(), Some("kubectl delete pod/pg-2 -n db"));
+    assert_eq!(
+        entries[0].command.as_deref(),
+        Some("kubectl --context CONTEXT delete pod/pg-2 -n db")
+    );
 }

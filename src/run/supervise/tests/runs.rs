@@ -14,8 +14,8 @@ fn state(status: &Value, name: &str, of_object: StopState) -> StopState {
     let listed = StoppedObject::new(object(&chaos).reference(), of_object, String::new(), None);
     let status = serde_json::from_value(status.clone()).unwrap();
     let found = progress(object(&run).reference(), &status, &[listed]);
-    let command =
-        (found.state != Stopped && !status.undo.is_empty()).then_some("kubectl uncordon n1");
+    let command = (found.state != Stopped && !status.undo.is_empty())
+        .then_some("kubectl --context CONTEXT uncordon n1");
     assert_eq!(found.command.as_deref(), command);
     found.state
 }

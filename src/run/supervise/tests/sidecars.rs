@@ -77,7 +77,7 @@ fn advice_deletes_one_pod_with_a_short_grace_period() {
     }
     advise(&mut entries, &database("Prr"));
     let commands: Vec<_> = entries.iter().filter_map(|entry| entry.command.as_deref()).collect();
-    assert_eq!(commands, ["kubectl delete pod/pg-1 -n db --grace-period=30"]);
+    assert_eq!(commands, ["kubectl --context CONTEXT delete pod/pg-1 -n db --grace-period=30"]);
 }
 
 #[test]

@@ -9,6 +9,7 @@ use super::{
 };
 use crate::api::stop::{StopState, StoppedObject};
 use crate::base::advice::Command;
+use crate::base::advice::Destination;
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, judge};
 use crate::guard::policy::{PolicySet, Reason};
@@ -41,12 +42,13 @@ pub(super) fn progress(objects: &[Value], attempt: &Attempt) -> StoppedObject {
 fn state(chaos: &Value) -> StopState {
     let progress = progress(std::slice::from_ref(chaos), &Attempt::Accepted);
     let request = method(chaos).command(object(chaos).reference());
+    let request = request.line(Destination::UNKNOWN);
     match progress.state {
         StopState::Stopped => assert_eq!(progress.command, None),
         StopState::Stopping => {
-            assert_ne!(progress.command, Some(request.plain()), "already applied");
+            assert_ne!(progress.command, Some(request), "already applied");
         }
-        StopState::NotStoppable => assert_eq!(progress.command, Some(request.plain())),
+        StopState::NotStoppable => assert_eq!(progress.command, Some(request)),
     }
     progress.state
 }

@@ -192,7 +192,8 @@ fn check_reported(guarded: &GuardedCluster<'_>, case: &Case) {
 }
 
 fn check_stall(sandbox: &Sandbox<'_>, guarded: &GuardedCluster<'_>) {
-    let command = format!("kubectl annotate schedule.chaos-mesh.org/often -n {STALLED}");
+    let command =
+        format!("kubectl --context CONTEXT annotate schedule.chaos-mesh.org/often -n {STALLED}");
     wait_event(sandbox, STALLED, "ScheduleStalled", &command);
     let labels = [("namespace", STALLED), ("name", "often")];
     wait_metric(guarded, "firebreak_chaos_schedule_stalled", &labels);

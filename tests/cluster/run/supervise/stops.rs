@@ -75,7 +75,11 @@ pub(crate) fn emergency_stop_ends_the_chaos_of_every_tool_until_resumed(cluster:
     foreign.confirm_recovery();
     let status = wait_states(&foreign, &stop, true);
     assert_eq!(status["complete"], false, "{status:#}");
-    assert_eq!(status["objects"][0]["command"], SCALE_COMMAND, "{status:#}");
+    assert_eq!(
+        status["objects"][0]["command"],
+        SCALE_COMMAND.replace("kubectl", "kubectl --context CONTEXT"),
+        "{status:#}"
+    );
     scale_chaoskube(cluster);
     wait_status(cluster, &stop, "is complete", |it| it["complete"] == true);
     check_order(cluster, before, ACCOUNT);
