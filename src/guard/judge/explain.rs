@@ -9,7 +9,7 @@ use crate::base::advice::Advice;
 use crate::base::calendar::duration::format_duration;
 use crate::base::request::User;
 use crate::chaos::{
-    self, Action, EXTREME_LOSS, Effect, Experiment, Fault, FaultTarget, Lifetime, Mode, Note, Tool,
+    self, Action, EXTREME_LOSS, Effect, Experiment, Fault, Lifetime, Mode, Note, Tool,
 };
 use crate::guard::blast::{BlastRadius, Impact};
 use crate::guard::policy::{self, Enforcement};
@@ -184,7 +184,7 @@ pub(super) fn warnings(
     warnings.extend(assessment.state_warnings(context.inventory));
     warnings.extend(missing_node_warning(assessment));
     warnings.extend(sidecar_warning(assessment, context.inventory));
-    warnings.extend(liveness_warning(assessment, context.inventory));
+    warnings.extend(super::liveness::warning(assessment, context.inventory));
     warnings.extend(host_network_warning(assessment, context.inventory));
     warnings.extend(grace_period_warnings(assessment, context.inventory));
 
@@ -276,38 +276,6 @@ fn sidecar_warning(assessment: &Assessment, inventory: &Inventory) -> Option<Str
         "{} can stay down after a pod-failure until it is deleted, because the startup probe of its sidecar runs a command; use pod-kill instead",
         pod.name
     ))
-}
-
-/// Whether a fault stops all traffic of its pods, that of the kubelet too. A NetworkPolicy never stops that.
-fn cuts_off_kubelet(fault: &Fault, tool: Tool) -> bool {
-    const HOPELESS_LOSS: u32 = 90;
-    let has_no_peer = matches!(fault.aim, FaultTarget::Pods(_) | FaultTarget::Each { .. });
-    let stops_probes = if [Action::NetworkLoss, Action::NetworkCorrupt].contains(&fault.action) {
-        fault.intensity.loss_percent >= Some(HOPELESS_LOSS)
-    } else {
-        fault.action == Action::NetworkDelay
-            || fault.action == Action::NetworkPartition && tool == Tool::ChaosMesh
-    };
-    has_no_peer && stops_probes && fault.effect == Effect::Isolated
-}
-
-/// Warns that a network fault lasts long enough for a liveness probe to restart a container.
-fn liveness_warning(assessment: &Assessment, inventory: &Inventory) -> Option<String> {
-    let Assessment { experiment, blast } = assessment;
-    let faults = experiment.faults.iter().zip(&blast.faults);
-    for (fault, reach) in faults.filter(|(fault, _)| cuts_off_kubelet(fault, experiment.tool)) {
-        for pod in reach.candidates.iter().map(|id| inventory.pod(*id)) {
-            let patience = pod.network_liveness.map(|seconds| Duration::from_secs(seconds.into()));
-            if let Some(patience) = patience.filter(|time| fault.lifetime >= Lifetime::For(*time)) {
-                return Some(format!(
-                    "the liveness probe of {} fails after {} without a network and restarts its container, after which the tool may not remove its rule; use a shorter duration",
-                    pod.name,
-                    format_duration(patience)
-                ));
-            }
-        }
-    }
-    None
 }
 
 /// Warns that a network fault on a `hostNetwork` pod also affects its node.

@@ -4,6 +4,7 @@ mod basis;
 pub(crate) mod controller;
 mod existing;
 mod explain;
+mod liveness;
 mod request_class;
 mod network_policy;
 mod ordinary;

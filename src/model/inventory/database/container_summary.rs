@@ -8,7 +8,7 @@ use crate::model::inventory::ContainerPort;
 use crate::model::inventory::cache::intern::{Interner, SharedStr};
 use crate::model::inventory::manifests::engine_names::other_store_of_image;
 use crate::model::inventory::objects::lenient::{list, text};
-use crate::model::inventory::objects::template::network_liveness;
+use crate::model::inventory::objects::liveness::LivenessProbe;
 
 /// Summary of a container. Arguments and environment variables may be long or secret, so only the
 /// conclusions drawn from them are stored.
@@ -124,10 +124,8 @@ impl ContainerSummary {
                 trimmed.insert(key.to_owned(), values);
             }
         }
-        if let Some(seconds) = network_liveness(container) {
-            // The address of a probe may have credentials, and only its patience matters.
-            let probe = json!({"tcpSocket": {}, "periodSeconds": seconds, "failureThreshold": 1});
-            trimmed.insert("livenessProbe".to_owned(), probe);
+        if let Some(probe) = LivenessProbe::of(container) {
+            trimmed.insert("livenessProbe".to_owned(), probe.trimmed());
         }
         if leaves_when_stopped(container) {
             trimmed.insert(

@@ -2,6 +2,7 @@
 
 pub(crate) mod lenient;
 pub(super) mod template;
+pub(crate) mod liveness;
 pub(super) mod toleration;
 pub(super) mod spread;
 pub(super) mod claims;

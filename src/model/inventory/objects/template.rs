@@ -3,6 +3,7 @@
 use serde_json::Value;
 
 use super::lenient::{count, is_true, list, text};
+use super::liveness::LivenessProbe;
 use super::scheduling::PodNeeds;
 use super::spread::SpreadRule;
 use super::toleration::Toleration;
@@ -33,8 +34,7 @@ pub struct SharedPodSpec {
     pub(crate) unmounted_data: Option<SharedStr>,
     /// Whether the startup probe of a native sidecar runs a command.
     pub(crate) has_sidecar_with_startup_command: bool,
-    /// The seconds without a network after which a liveness probe restarts one of its containers.
-    pub(crate) network_liveness: Option<u32>,
+    pub(crate) liveness_probes: Vec<LivenessProbe>,
     pub(crate) root: RootFileSystem,
     pub(crate) spread: Vec<SpreadRule>,
     pub(crate) needs: PodNeeds,
@@ -111,7 +111,7 @@ impl SharedPodSpec {
             unclaimed_data: UnclaimedData::of(value),
             unmounted_data: directory::unmounted(value).map(SharedStr::from),
             has_sidecar_with_startup_command: has_sidecar_with_startup_command(value),
-            network_liveness: containers.iter().filter_map(network_liveness).min(),
+            liveness_probes: containers.iter().filter_map(LivenessProbe::of).collect(),
             root: RootFileSystem::read(containers),
             spread: SpreadRule::from_pod(value),
             needs: PodNeeds::read(value),
@@ -162,18 +162,6 @@ impl UnclaimedData {
             Self::HostPath => "hostPath",
         }
     }
-}
-
-/// Returns the seconds after which a container is restarted, if its liveness probe cannot reach it.
-pub(in crate::model::inventory) fn network_liveness(container: &Value) -> Option<u32> {
-    const DEFAULT_PERIOD: u32 = 10;
-    const DEFAULT_THRESHOLD: u32 = 3;
-    let probe = container.get("livenessProbe")?;
-    if ["httpGet", "tcpSocket", "grpc"].iter().all(|handler| probe[handler].is_null()) {
-        return None;
-    }
-    let period = count(probe, "/periodSeconds").unwrap_or(DEFAULT_PERIOD);
-    Some(period.saturating_mul(count(probe, "/failureThreshold").unwrap_or(DEFAULT_THRESHOLD)))
 }
 
 /// Whether a container or a pod spec has a memory limit. Kubernetes reads 0 as none.
