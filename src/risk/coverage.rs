@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
 use crate::api::history::ReportedRun;
 use crate::model::inventory::{GroupId, Inventory, Writer};
+use crate::run::failover::Shortfall;
 use crate::run::history::RESTORE;
 use crate::run::target;
 
@@ -38,7 +39,9 @@ impl FaultKind {
         let matches =
             |kind: &Self| kind.action_prefixes().iter().any(|prefix| run.fault.starts_with(prefix));
         let kind = Self::ALL.into_iter().find(matches).unwrap_or(Self::Other);
-        if kind == Self::MemberLoss && run.primary { Self::Failover } else { kind }
+
+        let is_failover = run.primary && Shortfall::from_reason(&run.reason).is_none();
+        if kind == Self::MemberLoss && is_failover { Self::Failover } else { kind }
     }
 
     /// Returns the starts of the names of its actions. The first kind that matches counts.

@@ -253,7 +253,7 @@ impl RunSummary {
             time: closed.unwrap_or(Rfc3339Time(created)),
             target: frozen.and_then(|it| it.subject().cloned()),
             fault: frozen.and_then(first_action).unwrap_or_default().to_owned(),
-            primary: status.primary_told && status.pinned.iter().flatten().any(|it| it.primary),
+            primary: super::failover::hits_primary(status),
             outcome: status.outcome,
             reason: status.reason.clone().unwrap_or_default(),
             conclusive: match status.outcome {

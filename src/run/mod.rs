@@ -5,6 +5,7 @@ pub(crate) mod enabling;
 pub(crate) mod availability;
 pub mod effect;
 pub mod evidence;
+pub(crate) mod failover;
 pub mod observed;
 pub(crate) mod outcome;
 pub mod plan;

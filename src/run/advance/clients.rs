@@ -199,16 +199,20 @@ mod tests {
     use super::super::advance_with;
     use super::super::fixture::{created_object, object_state, observed, run};
     use super::*;
-    use crate::api::experiment::clients::ClientsStatus;
+    use crate::api::experiment::clients::{ClientsStatus, WritesStatus};
     use crate::api::experiment::status::{ChaosObject, ExperimentRunStatus, RunPhase};
     use crate::run::clients::ClientView;
-    use crate::run::observed::{Observation, ToolState};
+    use crate::run::observed::{Observation, Observed, ToolState};
+    use crate::run::state::Run;
 
     const NOW: Timestamp = Timestamp::UNIX_EPOCH;
 
     /// Returns the status of a run whose target has just recovered.
     fn conclude(clients: ClientView) -> ExperimentRunStatus {
-        let mut run = run(false, NOW);
+        conclude_run(run(false, NOW), &observed(Observation::Seen(true)), clients)
+    }
+
+    fn conclude_run(mut run: Run, observed: &Observed, clients: ClientView) -> ExperimentRunStatus {
         run.plan.stable_after = Duration::ZERO;
         run.status.phase = RunPhase::Verifying;
         let parse = |value: Value| serde_json::from_value::<ExperimentRunStatus>(value).unwrap();
@@ -217,7 +221,29 @@ mod tests {
         run.status.revert = times.revert;
         run.status.recovery = times.recovery;
         run.status.injected_at = Some(Rfc3339Time(NOW));
-        advance_with(&run, &observed(Observation::Seen(true)), clients, NOW).status
+        advance_with(&run, observed, clients, NOW).status
+    }
+
+    #[test]
+    fn primary_that_leads_again_shows_no_failover() {
+        let mut run = run(true, NOW);
+        run.status.primary_told = true;
+        run.status.before[0].primary = true;
+        run.status.pinned.as_mut().unwrap()[0].primary = true;
+
+        let mut observed = observed(Observation::Seen(true));
+        let Observation::Seen(subject) = &mut observed.subject else { unreachable!() };
+        subject.has_primary = true;
+        subject.members[0].primary = true;
+
+        let writes = Some(WritesStatus { acknowledged: 40, ..WritesStatus::default() });
+        let measured = Some(ClientsStatus { writes, ..ClientsStatus::default() });
+        let status = conclude_run(run, &observed, ClientView { measured, ..ClientView::default() });
+
+        assert_eq!(
+            (status.outcome.unwrap(), status.reason.unwrap().as_str()),
+            (RunOutcome::Passed, "RecoveredWithoutFailover")
+        );
     }
 
     #[test]

@@ -17,6 +17,7 @@ use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::recovery::{BoundsStatus, RecoveryStatus};
 use crate::api::experiment::status::{CheckOutcome, RunOutcome};
 use crate::base::calendar::format_duration;
+use crate::run::failover::Shortfall;
 use crate::run::outcome::score;
 
 const ROW_POLL_INTERVAL: Duration = Duration::from_secs(1);
@@ -254,9 +255,17 @@ fn outcome(transition: &mut Transition<'_>, recovered: bool) -> (RunOutcome, Str
         (outcome, reason.to_owned(), detail)
     } else if unseen_fault(transition).is_some() {
         (RunOutcome::Inconclusive, UNCONFIRMED.to_owned(), DECLARE_EVIDENCE.to_owned())
+    } else if let Some(shortfall) = failover_shortfall(transition) {
+        (RunOutcome::Passed, shortfall.reason().to_owned(), shortfall.message().to_owned())
     } else {
         (RunOutcome::Passed, "Recovered".to_owned(), String::new())
     }
+}
+
+fn failover_shortfall(transition: &Transition<'_>) -> Option<Shortfall> {
+    let clients = transition.clients.measured.as_ref();
+    let has_measured_writes = clients.is_some_and(|clients| clients.writes.is_some());
+    Shortfall::of(transition.run.plan.evidence, &transition.next, has_measured_writes)
 }
 
 /// Describes the recovery, and what clients saw.

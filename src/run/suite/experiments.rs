@@ -18,6 +18,8 @@ use crate::run::sql_endpoint::SqlEndpoint;
 /// The steps that need no `experiment`, in their usual order.
 pub(crate) const BUILT_IN_STEPS: [&str; 6] =
     ["replica-loss", "restore", "failover", "primary-shutdown", "partition", CHAOS_MESH_PARTITION];
+/// The steps that claim that a standby takes over.
+pub(super) const FAILOVER_STEPS: [&str; 2] = ["failover", "primary-shutdown"];
 pub(crate) const CHAOS_MESH_PARTITION: &str = "chaos-mesh-partition";
 /// Downtime that a step allows unless it hits only replicas, as `safety.maxNoPrimary` does by default.
 const FAILOVER_DOWNTIME: &str = "1m";

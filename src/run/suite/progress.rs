@@ -6,7 +6,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::experiments::short_hash;
+use super::experiments::{FAILOVER_STEPS, short_hash};
 use super::{SUITE_LABEL, Suite, join_errors};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::sanctioned::SanctionedExperimentSpec;
@@ -39,6 +39,8 @@ pub(crate) trait RunGate {
 pub(crate) enum RunResult {
     Open,
     Passed,
+    /// It passed, and the primary that it took away leads again.
+    Restarted,
     Failed,
     /// It injected nothing.
     Skipped,
@@ -48,6 +50,19 @@ pub(crate) enum RunResult {
     FailedEarlier,
     /// The experiment has changed or was resumed since.
     Outdated,
+}
+
+impl RunResult {
+    /// A restart of the primary passes a step, unless that is meant to show a failover.
+    fn for_step(self, step: &str) -> Self {
+        if self != Self::Restarted {
+            self
+        } else if FAILOVER_STEPS.contains(&step) {
+            Self::Inconclusive
+        } else {
+            Self::Passed
+        }
+    }
 }
 
 pub(crate) struct RunFact {
@@ -251,7 +266,7 @@ impl Planner<'_> {
             let is_failure = [RunResult::Failed, RunResult::FailedEarlier].contains(&run.result);
             let result = match (is_failure && is_known, is_current) {
                 (true, _) => RunResult::Failed,
-                (false, true) => run.result,
+                (false, true) => run.result.for_step(&cell.name),
                 (false, false) => continue,
             };
             let retry_at = |delay| cell.retry_at.max(Some(Rfc3339Time(after(run.closed, delay))));
@@ -265,7 +280,10 @@ impl Planner<'_> {
                 }
                 RunResult::Skipped => cell.retry_at = retry_at(self.suite.retry_delay()),
                 RunResult::Inconclusive => cell.retry_at = retry_at(self.suite.spec.every.0 / 4),
-                RunResult::Open | RunResult::FailedEarlier | RunResult::Outdated => continue,
+                RunResult::Open
+                | RunResult::Restarted
+                | RunResult::FailedEarlier
+                | RunResult::Outdated => continue,
             }
             cell.note_result(created, [RunResult::Passed, RunResult::Failed].contains(&result));
             if !has_failed || result == RunResult::Failed {
@@ -366,4 +384,17 @@ fn updated(stored: Option<&Object>, desired: &Object) -> Option<Object> {
     let metadata = json!({"labels": {SUITE_LABEL: desired.label(SUITE_LABEL)}, "annotations": {AUTHOR: desired.annotation(AUTHOR)}});
     json_patch::merge(&mut value["metadata"], &metadata);
     Object::new(value).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::RunResult;
+
+    #[test]
+    fn restart_of_the_primary_proves_no_failover_step() {
+        for step in ["failover", "primary-shutdown"] {
+            assert!(RunResult::Restarted.for_step(step) == RunResult::Inconclusive, "{step}");
+        }
+        assert!(RunResult::Restarted.for_step("container-kill") == RunResult::Passed);
+    }
 }

@@ -57,6 +57,24 @@ fn run_report_has_the_evidence_and_says_what_was_not_measured() {
 }
 
 #[test]
+fn restart_of_the_primary_does_not_count_as_a_failover() {
+    let history = std::fs::read_to_string(root().join("src/cli/report/assets/demo/history.yaml"));
+    let restarts =
+        history.unwrap().replace("reason: Recovered", "reason: RecoveredWithoutFailover");
+    let directory = TempDir::with(&[("history.yaml", &restarts)]);
+    let examples = format!("--world={}", root().join("examples/world").display());
+
+    let arguments =
+        ["report", "--since=90d", "--format=json", "--world=history.yaml", &examples, WORLD[3]];
+    let report = directory.run(&arguments).json();
+
+    let database = find(&report["databases"], "name", "pg-eu");
+    let last = |kind| &find(&database["faults"], "kind", kind)["run"];
+    assert_eq!(last("Member loss")["name"], "example-failover-47");
+    assert_ne!(last("Failover")["outcome"], "Passed");
+}
+
+#[test]
 fn pass_without_evidence_of_the_fault_is_not_conclusive() {
     let released = "--world=tests/data/released/6695b20/stored/closed-run.json";
     let arguments = ["experiments/pxc-pod-delete-1798272076", released];

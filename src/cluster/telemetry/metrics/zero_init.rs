@@ -35,7 +35,7 @@ const OTHER_ABORT_REASONS: &[&str] = &["InjectionUnconfirmed", "SplitBrain", "St
 
 /// Run outcomes and their possible reasons.
 const OUTCOME_REASONS: &[(&str, &[&str])] = &[
-    ("Passed", &["Recovered"]),
+    ("Passed", &["Recovered", "RecoveredWithoutFailover", "WritesNotMeasured"]),
     (
         "Failed",
         &[

@@ -13,6 +13,7 @@ use crate::api::experiment::suite::{ExperimentSuiteStatus, ProofState};
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs::{StoredRun, created};
 use crate::model::inventory::{ActiveStop, Inventory};
+use crate::run::failover::Shortfall;
 use crate::run::suite::progress::{Observed, RunFact, RunResult, key_of};
 use crate::run::target;
 
@@ -61,7 +62,11 @@ fn fact(run: &StoredRun, experiment: &Object) -> RunFact {
         RunClass::Failure if counts && !is_current => RunResult::FailedEarlier,
         _ if !is_current => RunResult::Outdated,
         RunClass::Failure => RunResult::Failed,
-        RunClass::Success if summary.conclusive => RunResult::Passed,
+        RunClass::Success if summary.conclusive => match Shortfall::from_reason(&summary.reason) {
+            None => RunResult::Passed,
+            Some(Shortfall::SamePrimary) => RunResult::Restarted,
+            Some(Shortfall::WritesNotMeasured) => RunResult::Inconclusive,
+        },
         RunClass::Success => {
             "NotVerified".clone_into(&mut cause.0);
             RunResult::Inconclusive
