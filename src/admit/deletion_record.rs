@@ -149,6 +149,13 @@ fn location(point: &RestorePoint, group: &Group, definition: &Definition) -> Str
             let names: Vec<&str> = tools.map(|tool| tool.name).collect();
             Some(format!("the repository of {}", names.join(" or ")))
         }
+        BackupSource::CronJob if point.destination.is_some() => {
+            let path = point.destination.as_deref().unwrap_or_default();
+            match &point.store {
+                BackupStore::Server(endpoint) => Some(format!("{path} at {endpoint}")),
+                _ => Some(path.to_owned()),
+            }
+        }
         BackupSource::CronJob | BackupSource::Declared => group
             .database
             .as_ref()

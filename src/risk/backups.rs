@@ -178,7 +178,12 @@ fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -
         },
         Problem::NoBackup(NoBackup::Unusable(_)) => "take a new backup".into(),
         Problem::NoBackup(NoBackup::Unknown(_)) if subject.inventory.list_errors().is_empty() => {
-            advice!["if it has no backups, ", configure]
+            match database.plan() {
+                Plan::Ineffective(cause) => {
+                    format!("correct or resume its schedule: {cause}").into()
+                }
+                _ => advice!["if it has no backups, ", configure],
+            }
         }
         Problem::NoBackup(NoBackup::Unknown(_)) => advice![
             "read the cluster with the permission to list its backups; if it has none, ",

@@ -170,6 +170,11 @@ impl<'a> Assessment<'a> {
             BackupSource::Repository => {
                 elsewhere("the address and password of its repository are in the namespace")
             }
+            BackupSource::CronJob
+                if matches!(point.store, BackupStore::Server(_) | BackupStore::External) =>
+            {
+                self.survival_in(&point.store)
+            }
             BackupSource::CronJob | BackupSource::Declared => {
                 elsewhere("nothing says where it is stored")
             }

@@ -30,6 +30,8 @@ pub(crate) struct DataFacts {
     pub(crate) may_lack_owner_references: bool,
     /// Whether its own configuration has it keep the claims of a deleted database.
     pub(crate) keeps_claims: fn(&World<'_>) -> bool,
+    /// Adds to the stored copy of a CronJob what its pod spec says about the operator's backups.
+    pub(crate) note_cron_job: fn(&Object, &mut Value),
     /// Annotations whose change starts a restore over the live database.
     pub(crate) restore_annotations: &'static [&'static str],
     /// Whether the update from one resource to another starts such a restore.
@@ -77,6 +79,7 @@ impl DataFacts {
         restored_with: "",
         may_lack_owner_references: false,
         keeps_claims: |_| false,
+        note_cron_job: |_, _| {},
         restore_annotations: &[],
         restores_in_place: |_, _| false,
         requested_restore: |_| None,

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::base::object::Object;
 use crate::model::inventory::backups::attest::LAST_BACKUP;
-use crate::model::inventory::backups::cron_job::{BackupCronJobs, namespaced_name};
+use crate::model::inventory::backups::cron_job::{BackupCronJobs, namespaced_name, only_failures};
 use crate::model::inventory::backups::restored_copy::latest_copy;
 use crate::model::inventory::cache::kinds::CRON_JOB;
 use crate::model::inventory::cache::world::{World, namespace};
@@ -16,7 +16,7 @@ use crate::model::inventory::database::supported::SupportedVersions;
 use crate::model::inventory::database::{desired_pods, patroni};
 use crate::model::inventory::manifests::expand::{suffix, with_stateful_set_labels};
 use crate::model::inventory::objects::lenient::{count, is_set, is_true, list, map, text};
-use crate::model::inventory::{BackupFacts, BackupSchedule, Database, Owner, Pod};
+use crate::model::inventory::{BackupFacts, BackupSchedule, BackupSource, Database, Owner, Pod};
 use crate::operators::zalando::{POSTGRESQL, POSTGRESQL_CONFIGURATION};
 
 pub(super) const FAMILY: Family = Family {
@@ -34,6 +34,7 @@ pub(super) const FAMILY: Family = Family {
     expand,
 };
 
+const DEFAULT_DUMP_SCHEDULE: &str = "30 00 * * *";
 const INSTANCES: &str = "/spec/numberOfInstances";
 const PATRONI: &str = "/spec/patroni";
 const PARAMETERS: &[&str] = &["/spec/postgresql/parameters"];
@@ -170,6 +171,12 @@ fn backup_facts(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> BackupFact
     let mut facts = evidence.backup_facts(&[]);
     let cron_job = BackupCronJobs(Vec::from_iter(backup_cron_job(evidence, names)));
     cron_job.add_successes(evidence.world, &mut facts);
+    if let Some(cron_job) = cron_job.first() {
+        for dump in facts.points.iter_mut().filter(|point| point.source == BackupSource::CronJob) {
+            super::dumps::locate(dump, cron_job);
+        }
+    }
+
     facts.may_have_more(evidence.resource.map(|_| {
         format!(
             "its operator does not report physical backups; have the backup tool annotate the \
@@ -217,13 +224,16 @@ fn schedules(evidence: &Evidence<'_>, names: &NamingConfig<'_>) -> Vec<BackupSch
     if !is_true(resource, "/spec/enableLogicalBackup") {
         return Vec::new();
     }
-    let live = backup_cron_job(evidence, names).map_or("", |it| text(it.value(), "/spec/schedule"));
+
+    let cron_job = backup_cron_job(evidence, names);
+    let live = cron_job.map_or("", |cron_job| text(cron_job.value(), "/spec/schedule"));
     let desired = text(resource, "/spec/logicalBackupSchedule");
-    let schedule = [live, desired, "30 00 * * *"];
-    let schedule = schedule.into_iter().find(|it| !it.is_empty());
-    let is_suspended =
-        backup_cron_job(evidence, names).is_some_and(|job| is_true(job.value(), "/spec/suspend"));
-    schedule.map(|cron| BackupSchedule::new(cron, "").paused_if(is_suspended)).into_iter().collect()
+    let cron = [live, desired].into_iter().find(|cron| !cron.is_empty());
+
+    let is_suspended = cron_job.is_some_and(|cron_job| is_true(cron_job.value(), "/spec/suspend"));
+    let failures = cron_job.and_then(|cron_job| only_failures(cron_job, evidence.world));
+    let schedule = BackupSchedule::new(cron.unwrap_or(DEFAULT_DUMP_SCHEDULE), "");
+    vec![schedule.paused_if(is_suspended).with_mismatch(failures)]
 }
 
 fn expand(object: &Object) -> Vec<Pod> {

@@ -10,6 +10,7 @@ use crate::base::selector::Requirement;
 use crate::model::inventory::{GroupId, Inventory, Pod, one_of};
 
 mod defaults;
+mod dumps;
 mod members;
 mod restart;
 
@@ -40,6 +41,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         // By default, the operator sets no owner references.
         may_lack_owner_references: true,
         keeps_claims: members::keeps_claims,
+        note_cron_job: dumps::note_store,
         restart: restart::RESTART,
         ..DataFacts::NONE
     },

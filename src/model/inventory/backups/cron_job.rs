@@ -10,6 +10,7 @@ use crate::model::inventory::database::pod_set::{COMPONENT_LABELS, INSTANCE_LABE
 use crate::model::inventory::database::workload_role::backs_up;
 use crate::model::inventory::objects::claims::mounted_claims;
 use crate::model::inventory::objects::lenient::{is_true, list, text, timestamp};
+use crate::model::inventory::objects::workload::Workload;
 use crate::model::inventory::{
     BackupFacts, BackupSchedule, BackupSource, Lack, Pod, RunningBackup,
 };
@@ -86,9 +87,10 @@ impl<'c> BackupCronJobs<'c> {
     ) -> impl Iterator<Item = BackupSchedule> {
         self.0.iter().map(move |cron_job| {
             let spec = &cron_job.value()["spec"];
+            let defect = super::dump_defects::find(cron_job, members, world);
             let schedule = BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
                 .paused_if(is_true(spec, "/suspend"))
-                .with_mismatch(super::dump_defects::find(cron_job, members, world));
+                .with_mismatch(defect.or_else(|| only_failures(cron_job, world)));
             BackupSchedule { cron_job: Some(cron_job.reference().name.clone()), ..schedule }
         })
     }
@@ -196,17 +198,31 @@ fn label<'o>(cron_job: &'o Object, key: &str) -> Option<&'o str> {
     cron_job.label(key).or_else(of_pods)
 }
 
+fn jobs_of<'w>(cron_job: &'w Object, world: &'w World<'_>) -> impl Iterator<Item = &'w Workload> {
+    world.workloads_in(JOB, namespace(cron_job)).filter(|job| {
+        job.controller.iter().any(|owner| {
+            owner.kind == CRON_JOB.name() && owner.name == cron_job.reference().name.as_str()
+        })
+    })
+}
+
+/// Says so if a CronJob has never succeeded, and the last of its Jobs to end has failed.
+pub(crate) fn only_failures(cron_job: &Object, world: &World<'_>) -> Option<String> {
+    if timestamp(cron_job.value(), "/status/lastSuccessfulTime").is_some() {
+        return None;
+    }
+
+    let finished = jobs_of(cron_job, world).filter(|job| job.has_finished);
+    let last = finished.max_by_key(|job| (job.created, &job.name))?;
+    last.has_failed.then(|| {
+        format!("{} has never succeeded, and its Job {} failed", kind_and_name(cron_job), last.name)
+    })
+}
+
 /// Returns an unfinished Job from `kubectl create job --from`, which its CronJob owns but does not list as active.
 fn manual_run(cron_job: &Object, world: &World<'_>) -> Option<RunningBackup> {
-    let job = world.workloads_in(JOB, namespace(cron_job)).find(|job| {
-        let is_own = job.controller.iter().any(|owner| {
-            owner.kind == CRON_JOB.name() && owner.name == cron_job.reference().name.as_str()
-        });
-        is_own
-            && !is_scheduled(&job.name)
-            && !job.has_finished
-            && !job.suspended
-            && !job.terminating
+    let job = jobs_of(cron_job, world).find(|job| {
+        !is_scheduled(&job.name) && !job.has_finished && !job.suspended && !job.terminating
     })?;
     let description = format!("Job {} of {} is running", job.name, kind_and_name(cron_job));
     Some(RunningBackup { description, started: job.created })

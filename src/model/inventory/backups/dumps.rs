@@ -175,6 +175,10 @@ pub(in crate::model::inventory) fn note_dumped_hosts(object: &Object, stored: &m
     }
     let job = &object.value()["spec"]["jobTemplate"];
     super::dump_defects::note(job, stored);
+    for operator in DatabaseOperator::all() {
+        (operator.data.note_cron_job)(object, stored);
+    }
+
     let hosts = dumped_hosts(job, &object.reference().name, namespace(object));
     if !hosts.is_empty() {
         let note = json!({"metadata": {"annotations": {DUMPED_HOSTS: hosts.join(",")}}});

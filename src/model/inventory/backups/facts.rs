@@ -65,7 +65,7 @@ pub struct BackupSchedule {
 pub(crate) enum ScheduleState {
     Active,
     Paused,
-    /// It names a method or a store that the database lacks, or leaves out data, as the phrase says.
+    /// It names a method or a store that the database lacks, leaves out data, or only ever fails, as the phrase says.
     Mismatched(String),
 }
 

@@ -47,6 +47,7 @@ pub(crate) struct Workload {
     pub(crate) suspended: bool,
     /// Whether it is a Job that has succeeded or failed.
     pub(in crate::model::inventory) has_finished: bool,
+    pub(in crate::model::inventory) has_failed: bool,
     /// Names of its `volumeClaimTemplates`.
     pub(in crate::model::inventory) claims: Arc<[SharedStr]>,
     /// What it needs besides its claims, if it has any.
@@ -123,6 +124,7 @@ impl Workload {
             }),
             has_finished: object.has_condition(&["Complete", "Failed"])
                 || value["status"]["completionTime"].is_string(),
+            has_failed: object.has_condition(&["Failed"]),
             suspended: is_true(value, "/spec/suspend"),
             generation: object.generation(),
             created: timestamp(value, "/metadata/creationTimestamp"),

@@ -46,6 +46,11 @@ fn each_case_of_an_update_holds() {
     run_table("updates");
 }
 
+#[test]
+fn each_case_of_an_operator_holds() {
+    run_table("operators");
+}
+
 fn run_table(group: &str) {
     let table = source(&format!("tests/data/{group}/cases.tsv")).text;
     for row in table.lines().skip(1) {

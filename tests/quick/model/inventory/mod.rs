@@ -14,3 +14,4 @@ pub(crate) mod shipped_profiles;
 pub(crate) mod unlistable;
 pub(crate) mod upstream_databases;
 pub(crate) mod upstream_schemas;
+mod zalando_dumps;
