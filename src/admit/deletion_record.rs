@@ -151,9 +151,10 @@ fn location(point: &RestorePoint, group: &Group, definition: &Definition) -> Str
         }
         BackupSource::CronJob if point.destination.is_some() => {
             let path = point.destination.as_deref().unwrap_or_default();
-            match &point.store {
-                BackupStore::Server(endpoint) => Some(format!("{path} at {endpoint}")),
-                _ => Some(path.to_owned()),
+            if let BackupStore::Server(endpoint) = &point.store {
+                Some(format!("{path} at {endpoint}"))
+            } else {
+                Some(path.to_owned())
             }
         }
         BackupSource::CronJob | BackupSource::Declared => group

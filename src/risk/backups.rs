@@ -178,11 +178,10 @@ fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -
         },
         Problem::NoBackup(NoBackup::Unusable(_)) => "take a new backup".into(),
         Problem::NoBackup(NoBackup::Unknown(_)) if subject.inventory.list_errors().is_empty() => {
-            match database.plan() {
-                Plan::Ineffective(cause) => {
-                    format!("correct or resume its schedule: {cause}").into()
-                }
-                _ => advice!["if it has no backups, ", configure],
+            if let Plan::Ineffective(cause) = database.plan() {
+                format!("correct or resume its schedule: {cause}").into()
+            } else {
+                advice!["if it has no backups, ", configure]
             }
         }
         Problem::NoBackup(NoBackup::Unknown(_)) => advice![

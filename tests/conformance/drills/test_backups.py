@@ -85,7 +85,8 @@ class Database:
             events = self.namespace.get("events", "--field-selector=reason=BackupsPending").get("items", [])
             return [found for event in events for found in re.findall(r"run: (kubectl .*)", event["message"])]
 
-        run(*self.cluster.enter, "sh", "-ec", until("the advice of an Event", command)[0])
+        advice = until("the advice of an Event", command)[0]
+        run(*self.cluster.enter, "sh", "-ec", advice.replace("CONTEXT", '"$(kubectl config current-context)"'))
 
     def follow_plan(self) -> None:
         plan = json.loads(self.cluster.firebreak("plan", "--backup", "--context", "-o=json").stdout)

@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 use std::process::Stdio;
+use std::time::Duration;
 
 use firebreak::cli::inputs::examples;
 use regex::Regex;
 use serde_json::json;
+use tokio::time::Instant;
 
 use super::console::Console;
 use super::repository::real_tool;
@@ -180,6 +182,13 @@ async fn pages_show_no_command_for_another_cluster() {
         let keys = ["namespace", "name", "kind", "unit", "action"];
         query.split('&').filter_map(|pair| pair.split_once('=')).all(|(key, _)| keys.contains(&key))
     };
+
+    // A page that is still loading lacks the links to the databases.
+    let deadline = Instant::now() + Duration::from_mins(2);
+    while console.text("databases").contains("Loading.") {
+        assert!(Instant::now() < deadline, "{}", console.text("databases"));
+        tokio::time::sleep(Duration::from_millis(200)).await;
+    }
 
     let mut waiting = vec!["now".to_owned()];
     let mut visited = BTreeSet::new();
