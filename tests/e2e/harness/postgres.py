@@ -69,20 +69,6 @@ class Postgres:
             self.query("ALTER ROLE replicator LOGIN")
 
     @contextmanager
-    def lagging_standbys_not_promoted(self) -> Iterator[None]:
-        """Has Patroni promote only a standby that has all of the primary's WAL."""
-
-        def limit_lag(size: int) -> None:
-            patronictl = ["patronictl", "--config-file=/pods/patroni.yaml", "edit-config", "--force"]
-            shop.execute(self._node, self.primary(), *patronictl, f"--set=maximum_lag_on_failover={size}")
-
-        limit_lag(1)
-        try:
-            yield
-        finally:
-            limit_lag(2**30)
-
-    @contextmanager
     def replication_dropped(self) -> Iterator[None]:
         """Drops the WAL that the current primary sends, while both sides still consider themselves connected."""
         pods = shop.ready_pods(self._node, "app=pg")

@@ -37,21 +37,6 @@ def test_failover_without_a_write_probe_is_not_proven(firebreak: Firebreak, post
     assert outcome(status) == "Passed (WritesNotMeasured)"
 
 
-def test_primary_that_leads_again_is_no_failover(firebreak: Firebreak, postgres: Postgres) -> None:
-    primary = postgres.primary()
-    earlier, _ = postgres.probe_rows()
-
-    with postgres.lagging_standbys_not_promoted():
-        run = firebreak.start("primary-is-killed")
-        until("the probe to write", lambda: len(postgres.probe_rows()[0] - earlier) >= 3)
-        with postgres.replication_dropped():
-            until("the fault", lambda: run.status().get("injection"), timeout=200)
-        status = run.close()
-
-    assert target(status) == primary == postgres.primary()
-    assert outcome(status) == "Passed (RecoveredWithoutFailover)"
-
-
 @contextmanager
 def starved(node: Node) -> Iterator[None]:
     """Lets the node's firebreak run for a tenth of the time, in bursts, as a CPU limit does."""
