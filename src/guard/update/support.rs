@@ -149,13 +149,6 @@ fn of_storage(database: Assessment<'_>, is_lost: impl Fn(&Part) -> bool) -> Opti
 /// Returns a warning for the databases of an operator whose Deployment is stopped, deleted or upgraded.
 pub(super) fn of_operator(change: &Change<'_>) -> Vec<Harm> {
     let inventory = change.inventory;
-    let (before, after) = scale::replicas(change);
-    let is_upgrade =
-        change.versions().is_some_and(|(old, new)| first_image(old) != first_image(new));
-    if before == 0 || after > 0 && !is_upgrade {
-        return Vec::new();
-    }
-
     let is_subject = |(_, group): &(GroupId, &Group)| group.is_resource(&change.subject);
     let Some((workload, group)) = inventory.groups_in(&change.subject.namespace).find(is_subject)
     else {
@@ -180,6 +173,17 @@ pub(super) fn of_operator(change: &Change<'_>) -> Vec<Harm> {
         };
         dependents.extend(all_databases(inventory).filter(is_managed).map(|affected| affected.id));
     }
+    if dependents.is_empty() {
+        return Vec::new();
+    }
+
+    let (before, after) = scale::replicas(change);
+    let is_upgrade =
+        change.versions().is_some_and(|(old, new)| first_image(old) != first_image(new));
+    if before == 0 || after > 0 && !is_upgrade {
+        return Vec::new();
+    }
+
     let effect = match dependents.as_slice() {
         all if after > 0 => {
             let names: Vec<String> =

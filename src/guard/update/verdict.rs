@@ -38,6 +38,10 @@ impl Weighed<'_> {
 impl<'a> Case<'a> {
     /// Returns `None` if there is nothing to say.
     pub(crate) fn verdict_on_harms(self, harms: &[Harm]) -> Option<Verdict> {
+        if harms.is_empty() {
+            return None;
+        }
+
         let mut all: Vec<Weighed<'_>> = harms.iter().map(|harm| self.weigh(harm)).collect();
         self.add_ways_past(&mut all);
         let violations = all.iter().flat_map(|weighed| weighed.violations.clone()).collect();
