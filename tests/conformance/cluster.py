@@ -21,6 +21,7 @@ VELERO = "velero"
 XTRADB = "percona"
 FLUX, ARGO_CD = "flux-system", "argocd"
 MARIADB, ETCD = "mariadb-operator", "etcd-operator-system"
+ZALANDO, STRIMZI, PERCONA_MONGODB = "zalando", "strimzi", "psmdb-operator"
 # The Deployment of each tool's controller. A tool's name is also its namespace.
 CONTROLLERS = {
     CHAOS_MESH: "chaos-controller-manager",
@@ -32,6 +33,9 @@ CONTROLLERS = {
     XTRADB: "percona-operator-pxc-operator",
     MARIADB: "mariadb-operator",
     ETCD: "etcd-operator-controller-manager",
+    ZALANDO: "zalando-postgres-operator",
+    STRIMZI: "strimzi-cluster-operator",
+    PERCONA_MONGODB: "percona-server-mongodb-operator",
 }
 ON_CALL = "on-call"
 

@@ -13,6 +13,7 @@ import yaml
 
 from conformance.audit import Write
 from conformance.cluster import Cluster
+from conformance.operators import snapshot
 from harness.node import Node, Object
 from harness.system import E2E, CommandError, attempt, until
 
@@ -154,6 +155,10 @@ class Database(ABC):
         assert database["name"] == NAME
         return dict(database)
 
+    def spare_members(self, view: View) -> range:
+        """Returns the right answers to how many members may be lost. By default, none may once one is down."""
+        return range(1) if view.down else range(1, len(view.members))
+
     def agree(self, observed: View, timeout: float = 30) -> tuple[str, str]:
         """Waits until `firebreak databases` reports what the servers showed. Returns what each side says."""
         start = time.monotonic()
@@ -165,8 +170,7 @@ class Database(ABC):
                 down={it["name"] for it in members if not it["healthy"]},
                 leaders={it["name"] for it in members if it["leader"]},
             )
-            # Each of these databases can lose one member, and no more.
-            is_right = reported == observed and (report["mayLose"] == 0) == bool(observed.down)
+            is_right = reported == observed and report["mayLose"] in self.spare_members(observed)
             is_right &= report["size"] == len(observed.members)
             is_right &= (report["leader"] == "Any") == (not observed.leaders)
             is_right &= bool(observed.down) or (report["unhealthy"], report["busy"]) == (None, None)
@@ -180,7 +184,7 @@ class Database(ABC):
     def disagreement(self, message: str) -> DisagreementError:
         """Saves the objects next to the node's logs, as input for `--world`."""
         file = self.node.state / f"logs/{self.namespace}-{time.time():.0f}.yaml"
-        file.write_text(self.kubectl("get", f"{self.resource},statefulsets,pods,pdb,pvc,services", "--output=yaml"))
+        file.write_text(snapshot.take(self.cluster, self.namespace))
         return DisagreementError(f"{message}\nThe objects are in {file}")
 
     def denial(self, *arguments: str, stdin: str = "") -> str:
@@ -228,10 +232,10 @@ class Database(ABC):
     def is_by_operator(self, write: Write) -> bool:
         return write.user.startswith(f"system:serviceaccount:{self.tool}:")
 
-    def assert_no_controller_was_denied(self) -> str:
+    def assert_no_controller_was_denied(self, since: float = 0) -> str:
         """Checks the writes of the operator, of its pods and of Kubernetes. Returns a summary."""
         logged = (it for scope in (self.namespace, self.tool, "") for it in self.cluster.audit.writes(scope))
-        writes = [it for it in logged if it.time > self.started and it.user.startswith("system:")]
+        writes = [it for it in logged if it.time > max(self.started, since) and it.user.startswith("system:")]
         assert not [str(it) for it in writes if "firebreak.dev" in (it.error or "") and it.is_denied]
         own = [it for it in writes if self.is_by_operator(it)]
         assert own, "the audit log has no write of the operator"

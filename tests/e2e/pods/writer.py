@@ -3,6 +3,7 @@
 Usage: writer.py postgres|mariadb HOST [FIRST_ID [new]]
 
 It holds its connection for as long as that works. With `new`, it connects for each row, about every 200 ms.
+With either engine, it takes its login from PGUSER, PGPASSWORD and PGDATABASE, each of which defaults to `app`.
 """
 
 import itertools
@@ -14,6 +15,7 @@ from typing import Any
 
 INTERVAL = 0.1
 USER = os.environ.get("PGUSER", "app")
+PASSWORD = os.environ.get("PGPASSWORD", "app")
 DATABASE = os.environ.get("PGDATABASE", "app")
 
 
@@ -24,14 +26,14 @@ def connect(engine: str, host: str) -> Any:
 
         # The timeout applies to unacknowledged packets, so a dead server is noticed and a slow one is not.
         connection = psycopg2.connect(
-            host=host, user=USER, password="app", dbname=DATABASE, connect_timeout=5, tcp_user_timeout=300
+            host=host, user=USER, password=PASSWORD, dbname=DATABASE, connect_timeout=5, tcp_user_timeout=300
         )
         connection.autocommit = True
         return connection
     import pymysql
 
     return pymysql.connect(
-        host=host, user="app", password="app", database="app", autocommit=True, connect_timeout=1, read_timeout=2
+        host=host, user=USER, password=PASSWORD, database=DATABASE, autocommit=True, connect_timeout=1, read_timeout=2
     )
 
 
