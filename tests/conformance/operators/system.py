@@ -89,8 +89,11 @@ class System(Database):
     def rows(self, member: str) -> set[int]:
         """Returns the client's rows that a member has."""
 
+    def backup_prefix(self) -> str:
+        return self.namespace
+
     def has_backup(self, keys: set[str]) -> bool:
-        """Returns whether a complete backup is among the objects under the namespace's name in the bucket."""
+        """Returns whether a complete backup is among the objects that the bucket has under that prefix."""
         raise NotImplementedError
 
     # Actions
@@ -136,6 +139,11 @@ class System(Database):
 
     def patch(self, spec: Object) -> Request:
         return ["patch", self.resource, NAME, "--type=merge", f"--patch={json.dumps({'spec': spec})}"]
+
+    def set_field(self, pointer: str, value: object) -> Request:
+        """Unlike `patch`, this reaches into lists."""
+        patch = json.dumps([{"op": "add", "path": pointer, "value": value}])
+        return ["patch", self.resource, NAME, "--type=json", f"--patch={patch}"]
 
 
 def from_secret(variable: str, secret: str, key: str) -> Object:

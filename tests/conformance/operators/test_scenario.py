@@ -101,7 +101,7 @@ def test_backup(stage: Stage, system: System, results: Results) -> None:
         skip_for(system, Limit.NO_BACKUP)
 
     def stored() -> set[str]:
-        keys = set(storage.files(stage.cluster, stage.namespace))
+        keys = set(storage.files(stage.cluster, system.backup_prefix()))
         return keys if system.has_backup(keys) else set()
 
     system.start_backup()
