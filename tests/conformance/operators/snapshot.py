@@ -11,7 +11,7 @@ from harness.node import Object
 
 BUILT_IN = "statefulsets,deployments,replicasets,pods,pvc,services,pdb,jobs,cronjobs,configmaps,endpoints"
 DROPPED = {"managedFields", "kubectl.kubernetes.io/last-applied-configuration", "containerID", "imageID"}
-DROPPED |= {"allocatedResources", "podIPs", "hostIPs"}
+DROPPED |= {"allocatedResources", "podIPs", "hostIPs", "ContainerID"}
 CREDENTIAL = re.compile("PASSWORD|SECRET_ACCESS_KEY|ACCESS_KEY_ID|TOKEN")
 REGISTRY = re.compile(r"^[\w-]+(\.[\w-]+)+/")
 REDACTED = "redacted"

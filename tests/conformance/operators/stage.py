@@ -8,9 +8,10 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from datetime import UTC, datetime
 
+import pytest
 import yaml
 
-from conformance.cluster import S3
+from conformance.cluster import S3, Cluster
 from conformance.drills import storage
 from conformance.operators import snapshot
 from conformance.operators.database import NAME, SIZE, View
@@ -156,8 +157,13 @@ class Stage:
         return {write.row for write in self.writes() if write.acknowledged and write.time > since}
 
     def wait_for_writes(self, count: int = 5) -> None:
-        now = time.time()
-        until("the client to write", lambda: len(self.acknowledged(now)) >= count, interval=2)
+        def is_served() -> bool:
+            latest = client.parse(self.system.kubectl("logs", CLIENT, f"--tail={count}"))
+            return sum(write.acknowledged and write.time > start for write in latest) == count
+
+        start = time.time()
+        time.sleep(1)
+        until("the client to write", is_served, interval=2)
 
     def assert_stored(self, rows: set[int], members: set[str]) -> None:
         def missing() -> dict[str, int]:
@@ -270,3 +276,26 @@ class Stage:
 
         until("the members to go", lambda: not self.system.uids(), timeout=300, interval=2)
         until("the claims to go or stay", is_quiet)
+
+
+def tools_of(adapter: type[System]) -> list[str]:
+    return [adapter.tool] if Limit.NO_BACKUP in adapter.limits else [adapter.tool, S3]
+
+
+@contextmanager
+def staged(adapter: type[System], cluster: Cluster) -> Iterator[Stage]:
+    """Runs a database under the built-in policies."""
+    if not (installation := cluster.installation):
+        pytest.skip("needs the real node")
+    if missing := [tool for tool in tools_of(adapter) if not cluster.get("namespace", tool)]:
+        pytest.skip(f"not installed: {', '.join(missing)}")
+
+    stage = Stage(adapter(cluster, installation.node))
+    # The harness replaces the built-in policy with a narrower one.
+    cluster.kubectl("delete", "blastradiuspolicy", "baseline", "--ignore-not-found")
+    try:
+        stage.create()
+        yield stage
+    finally:
+        installation.store_policy("narrow-baseline")
+        stage.remove()

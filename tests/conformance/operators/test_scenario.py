@@ -13,10 +13,10 @@ from pathlib import Path
 import pytest
 
 from conformance.audit import seconds
-from conformance.cluster import S3, Cluster
+from conformance.cluster import Cluster
 from conformance.drills import storage
 from conformance.operators.database import NAME, SIZE, View, reasons
-from conformance.operators.stage import AGREEMENT_SECONDS, NODE, Stage
+from conformance.operators.stage import AGREEMENT_SECONDS, NODE, Stage, staged, tools_of
 from conformance.operators.system import Limit, System
 from conformance.operators.systems import discover
 from harness import client
@@ -29,10 +29,6 @@ from harness.system import until
 DRAIN_SECONDS = 40
 # Patroni's leader lock lasts 30 s, and its members look at that every 10 s.
 FAILOVER_SECONDS = 60
-
-
-def tools_of(adapter: type[System]) -> list[str]:
-    return [adapter.tool] if Limit.NO_BACKUP in adapter.limits else [adapter.tool, S3]
 
 
 ADAPTERS = [
@@ -48,20 +44,8 @@ ADAPTERS = [
 @pytest.fixture(scope="module", params=ADAPTERS)
 def created(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Stage]:
     """The database, in whatever state the earlier steps have left it."""
-    if not (installation := cluster.installation):
-        pytest.skip("needs the real node")
-    if missing := [tool for tool in tools_of(request.param) if not cluster.get("namespace", tool)]:
-        pytest.skip(f"not installed: {', '.join(missing)}")
-
-    stage = Stage(request.param(cluster, installation.node))
-    # The harness replaces the built-in policy with a narrower one.
-    cluster.kubectl("delete", "blastradiuspolicy", "baseline", "--ignore-not-found")
-    try:
-        stage.create()
+    with staged(request.param, cluster) as stage:
         yield stage
-    finally:
-        installation.store_policy("narrow-baseline")
-        stage.remove()
 
 
 @pytest.fixture

@@ -1,5 +1,6 @@
 """Zalando's operator, with pods/spilo in place of Spilo."""
 
+import time
 from typing import ClassVar
 
 from conformance.cluster import ZALANDO
@@ -48,7 +49,7 @@ class Zalando(Postgres):
         return any(key.endswith(".sql.gz") for key in keys)
 
     def start_backup(self) -> None:
-        self.kubectl("create", "job", "first-dump", f"--from=cronjob/logical-backup-{NAME}")
+        self.kubectl("create", "job", f"dump-{time.time():.0f}", f"--from=cronjob/logical-backup-{NAME}")
 
     def switch_over(self, member: str) -> None:
         self.execute(member, "patronictl", "switchover", f"--candidate={member}", "--force")
