@@ -24,14 +24,14 @@ def take(cluster: Cluster, namespace: str) -> str:
     shared = cluster.get("namespaces,nodes,storageclasses,persistentvolumes")["items"]
 
     objects = [_trim(_shorten(found)) for found in [*shared, *namespaced] if _is_relevant(found, namespace)]
-    text = yaml.safe_dump_all(objects, width=1000)
+    text = yaml.dump_all(objects, Dumper=yaml.CSafeDumper, width=1000)
     for image in set(_images(objects)):
         text = text.replace(image, REGISTRY.sub("", image))
     return text
 
 
 def _custom_resources(cluster: Cluster) -> list[str]:
-    names = cluster.kubectl("api-resources", "--namespaced", "--verbs=list", "--output=name").split()
+    names = cluster.kubectl("api-resources", "--namespaced", "--verbs=list", "--cached", "--output=name").split()
     return [name for name in names if name.count(".") > 1 and not name.endswith((".k8s.io", ".firebreak.dev"))]
 
 

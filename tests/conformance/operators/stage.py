@@ -15,7 +15,7 @@ from conformance.cluster import S3, Cluster
 from conformance.drills import storage
 from conformance.operators import snapshot
 from conformance.operators.database import NAME, SIZE, View
-from conformance.operators.system import Limit, Request, System
+from conformance.operators.system import Limit, Request, System, cpu_request
 from harness import client
 from harness.node import Object
 from harness.system import E2E, REPOSITORY, attempt, until
@@ -136,7 +136,9 @@ class Stage:
 
     def start_client(self) -> None:
         """Starts the client, or restarts it. Its rows are numbered from the time, so that none is used twice."""
-        container = self.system.client(int(time.time()) % 10**7 * 100) | {"name": CLIENT}
+        # Without a request, a busy node would starve the client, which would look like downtime.
+        container: Object = {"name": CLIENT, "resources": cpu_request("50m")}
+        container |= self.system.client(int(time.time()) % 10**7 * 100)
         container["volumeMounts"] = [*container.get("volumeMounts", []), {"name": "pods", "mountPath": "/pods"}]
         spec = {
             "restartPolicy": "Never",

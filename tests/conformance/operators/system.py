@@ -148,3 +148,7 @@ class System(Database):
 
 def from_secret(variable: str, secret: str, key: str) -> Object:
     return {"name": variable, "valueFrom": {"secretKeyRef": {"name": secret, "key": key}}}
+
+
+def cpu_request(amount: str) -> Object:
+    return {"requests": {"cpu": amount}}

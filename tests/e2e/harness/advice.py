@@ -35,7 +35,14 @@ class Shell:
         """Runs the printed commands that contain a text, unchanged and in order."""
         commands = [command for command in COMMAND.findall(output) if containing in command]
         assert commands, output
-        return "".join(self.run(command) for command in commands)
+        run = self._run_despite_existing if "Ignore AlreadyExists" in output else self.run
+        return "".join(run(command) for command in commands)
+
+    def _run_despite_existing(self, line: str) -> str:
+        result = self.attempt(line)
+        errors = re.findall(r"^[Ee]rror.*", result.stdout, re.MULTILINE)
+        assert result.returncode == 0 or (errors and all("(AlreadyExists)" in error for error in errors)), result.stdout
+        return result.stdout
 
     def delete_as_advised(self, deletion: str) -> str:
         """Does all that the denial of a deletion says, and sends it again. Returns what that prints."""

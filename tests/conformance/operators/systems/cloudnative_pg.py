@@ -7,7 +7,7 @@ from typing import ClassVar
 from conformance.cluster import CLOUDNATIVE_PG
 from conformance.operators.database import NAME, SIZE
 from conformance.operators.postgres import Postgres
-from conformance.operators.system import Request, from_secret
+from conformance.operators.system import Request, cpu_request, from_secret
 from harness.node import Object
 
 
@@ -29,6 +29,7 @@ class CloudNativePG(Postgres):
         spec = {
             "instances": SIZE,
             "storage": {"size": "1Gi", "storageClass": self.namespace},
+            "resources": cpu_request("100m"),
             # By default, a shutdown waits three minutes for the client's connection.
             "smartShutdownTimeout": 5,
             # With the default probe, no object shows that a standby has stopped streaming.
@@ -59,7 +60,7 @@ class CloudNativePG(Postgres):
         self.kubectl("patch", self.resource, NAME, "--subresource=status", "--type=merge", patch)
 
     def rollout(self) -> Request:
-        return self.patch({"resources": {"requests": {"cpu": "20m"}}})
+        return self.patch({"resources": cpu_request("110m")})
 
     def scale(self, size: int) -> Request:
         return self.patch({"instances": size})

@@ -5,7 +5,7 @@ import time
 from conformance.cluster import CRUNCHY
 from conformance.operators.database import NAME, SIZE
 from conformance.operators.postgres import Postgres
-from conformance.operators.system import Request, from_secret
+from conformance.operators.system import Request, cpu_request, from_secret
 from harness.node import Object
 
 GROUP = "postgres-operator.crunchydata.com"
@@ -30,7 +30,8 @@ class Crunchy(Postgres):
             "accessModes": ["ReadWriteOnce"],
             "resources": {"requests": {"storage": "1Gi"}},
         }
-        spec = {"postgresVersion": 15, "instances": [{"name": "a", "replicas": SIZE, "dataVolumeClaimSpec": claim}]}
+        members = {"name": "a", "replicas": SIZE, "dataVolumeClaimSpec": claim, "resources": cpu_request("100m")}
+        spec = {"postgresVersion": 15, "instances": [members]}
         return {"apiVersion": f"{GROUP}/v1", "kind": "PostgresCluster", "spec": spec}
 
     def is_settled(self, size: int) -> bool:
@@ -53,7 +54,7 @@ class Crunchy(Postgres):
         self.kubectl("annotate", self.resource, NAME, "--overwrite", f"{GROUP}/trigger-switchover={time.time()}")
 
     def rollout(self) -> Request:
-        return self.set_field("/spec/instances/0/resources", {"requests": {"cpu": "20m"}})
+        return self.set_field("/spec/instances/0/resources", cpu_request("110m"))
 
     def scale(self, size: int) -> Request:
         return self.set_field("/spec/instances/0/replicas", size)

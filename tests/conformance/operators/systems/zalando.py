@@ -55,7 +55,7 @@ class Zalando(Postgres):
         self.execute(member, "patronictl", "switchover", f"--candidate={member}", "--force")
 
     def rollout(self) -> Request:
-        return self.patch({"resources": {"requests": {"cpu": "20m", "memory": "100Mi"}}})
+        return self.patch({"resources": {"requests": {"cpu": "110m", "memory": "100Mi"}}})
 
     def scale(self, size: int) -> Request:
         return self.patch({"numberOfInstances": size})
