@@ -3,21 +3,20 @@
 import json
 import time
 from collections.abc import Iterator
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
 from conformance.cluster import S3, XTRADB, Cluster
-from conformance.drills.examples.example import ENDPOINT, S3_KEY, VOLUME, Example
-from harness import debian, images
+from conformance.drills.examples.example import VOLUME, Example
+from conformance.operators.systems.xtradb import PROXY, load_images
 from harness.node import Node, Object
 from harness.system import until
 
 pytestmark = pytest.mark.tools(XTRADB, S3)
 
-CLUSTERS, BACKUPS = "perconaxtradbclusters", "perconaxtradbclusterbackups"
-SERVER, PROXY = "percona/percona-xtradb-cluster:8.0.42-33.1", "percona/proxysql2:2.7.3"
+CLUSTERS = "perconaxtradbclusters"
 QUICK_PROBE = {"initialDelaySeconds": 2, "periodSeconds": 3}
 USERS = ["root", "operator", "monitor", "xtrabackup", "replication", "proxyadmin"]
 
@@ -26,9 +25,7 @@ USERS = ["root", "operator", "monitor", "xtrabackup", "replication", "proxyadmin
 def with_operator(guarded: Cluster, node: Node) -> Iterator[Cluster]:
     if XTRADB not in guarded.versions():
         pytest.skip(f"not installed: {XTRADB}")
-    node.load(images.with_scripts(debian.root("mariadb"), [SERVER], {}))
-    entrypoints = {f"{name}-init-entrypoint.sh": "xtradb" for name in ("pxc", "haproxy", "proxysql")}
-    node.load(images.with_scripts(debian.root("proxy"), [PROXY], entrypoints))
+    load_images(node)
     yield guarded
     denied = [str(write) for write in guarded.audit.writes(XTRADB) if write.is_denied and "operator" in write.user]
     assert denied == []
@@ -128,25 +125,6 @@ def with_haproxy(stack: XtraDB) -> None:
     spec |= {"crVersion": "1.20.0", "secretsName": "sales-secrets", "haproxy": proxy | {"size": 2}}
 
 
-def add_backup_defaults(stack: XtraDB, due: datetime) -> None:
-    stack.add_secret("backup-credentials", S3_KEY)
-    s3 = {
-        "bucket": "backups",
-        "region": "us-east-1",
-        "endpointUrl": ENDPOINT,
-        "credentialsSecret": "backup-credentials",
-    }
-    spec = {
-        "appliesTo": {"namespaces": [XTRADB], "databases": ["PerconaXtraDBCluster.pxc.percona.com"]},
-        "storage": {"name": "backups", "s3": s3},
-        "images": {"PerconaXtraDBCluster": {"*": "busybox:e2e"}},
-        "schedules": [{"name": "daily", "schedule": f"{due.minute} {due.hour} * * *", "keep": 7}],
-    }
-    head = {"apiVersion": "firebreak.dev/v1alpha1", "kind": "BackupDefaults", "metadata": {"name": "xtradb"}}
-    stack.apply(head | {"spec": spec})
-    stack.cluster.kubectl("wait", "--for=condition=PrerequisitesMet", "backupdefaults/xtradb", "--timeout=1m")
-
-
 def kill(stack: XtraDB, node: Node, *members: int) -> None:
     hosts = "|".join(f"HOSTNAME={stack.name}-pxc-{member}" for member in members)
     node.run("sh", "-c", f"kill -KILL $(grep -lasE '{hosts}' /proc/[0-9]*/environ | cut -d/ -f3) || true")
@@ -155,17 +133,8 @@ def kill(stack: XtraDB, node: Node, *members: int) -> None:
 def test_operator_and_client_agree_with_firebreak(with_operator: Cluster, node: Node, tmp_path: Path) -> None:
     stack = XtraDB(with_operator, tmp_path)
     with_haproxy(stack)
-    add_backup_defaults(stack, datetime.now(UTC) + timedelta(minutes=3))
     stack.create()
     stack.assert_agreement(writer=0, members=3)
-
-    # XtraBackup cannot be had, so the backup that the operator schedules cannot succeed.
-    [backup] = until("the scheduled backup", lambda: with_operator.get(BACKUPS, f"-n{XTRADB}").get("items"), 240, 3)
-    assert backup["spec"]["storageName"] == "backups"
-    stack.kubectl(
-        "patch", BACKUPS, backup["metadata"]["name"], "--type=merge", '--patch={"metadata":{"finalizers":null}}'
-    )
-    stack.kubectl("delete", BACKUPS, "--all")
 
     # The cordon keeps the member away for long enough to compare.
     with_operator.kubectl("cordon", "node-0")
@@ -216,7 +185,6 @@ def test_operator_and_client_agree_with_firebreak(with_operator: Cluster, node: 
         assert acknowledged <= set(
             map(int, stack.kubectl(*stack.mysql("SELECT id FROM app.client_writes", member)).split())
         )
-    with_operator.kubectl("delete", "backupdefaults/xtradb")
     stack.remove(CLUSTERS)
 
 

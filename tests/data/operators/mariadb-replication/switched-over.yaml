@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T13:51:57Z'
+  creationTimestamp: '2027-01-08T14:28:28Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-mariadb-replication
   name: scenario-mariadb-replication
-  resourceVersion: '786'
-  uid: 1f30b48f-bddd-407e-b53a-c669ea87ca70
+  resourceVersion: '10216'
+  uid: 1f6aaf3c-a3c1-449d-bf92-9b145b9929fb
 spec:
   finalizers:
   - kubernetes
@@ -28,30 +28,30 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '6226'
+  resourceVersion: '11414'
   uid: 2c2beca3-47f3-436f-a658-ce88c4185ac8
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T14:10:49Z'
+  - lastHeartbeatTime: '2027-01-08T14:31:15Z'
     lastTransitionTime: '2027-01-08T13:49:32Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T14:10:49Z'
+  - lastHeartbeatTime: '2027-01-08T14:31:15Z'
     lastTransitionTime: '2027-01-08T13:49:32Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T14:10:49Z'
+  - lastHeartbeatTime: '2027-01-08T14:31:15Z'
     lastTransitionTime: '2027-01-08T13:49:32Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T14:10:49Z'
+  - lastHeartbeatTime: '2027-01-08T14:31:15Z'
     lastTransitionTime: '2027-01-08T13:49:33Z'
     message: kubelet is posting ready status
     reason: KubeletReady
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T13:51:58Z'
+  creationTimestamp: '2027-01-08T14:28:29Z'
   labels:
     scenario: scenario-mariadb-replication
   name: scenario-mariadb-replication
-  resourceVersion: '790'
-  uid: bcff73d7-2e16-4753-9015-17e82299a148
+  resourceVersion: '10221'
+  uid: 10cf8250-0a08-4e45-af78-a86596b6bde3
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,58 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:51:58Z'
+  creationTimestamp: '2027-01-08T14:28:30Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-1
-  resourceVersion: '1329'
-  uid: 012efab1-716b-4162-a565-b4d69567fa86
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: storage-orders-2
-    namespace: scenario-mariadb-replication
-    resourceVersion: '1277'
-    uid: 4d9d7ffb-bbb5-4254-b96b-7c0f7511312a
-  hostPath:
-    path: /tmp/scenario-mariadb-replication-1
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-mariadb-replication
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T13:52:35Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:51:59Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-13
-  resourceVersion: '1276'
-  uid: 3dd63a92-6d85-4105-a93e-dbc414ef6b4b
+  name: scenario-mariadb-replication-11
+  resourceVersion: '10368'
+  uid: 344efab1-4409-43df-bb4f-b435f2097c44
 spec:
   accessModes:
   - ReadWriteOnce
@@ -139,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: storage-orders-0
     namespace: scenario-mariadb-replication
-    resourceVersion: '1262'
-    uid: 9de69d9c-7423-47e3-a8ba-965c6649f52f
+    resourceVersion: '10319'
+    uid: a4616e00-3204-40fc-b0b2-178b8364fc51
   hostPath:
-    path: /tmp/scenario-mariadb-replication-13
+    path: /tmp/scenario-mariadb-replication-11
     type: ''
   nodeAffinity:
     required:
@@ -156,7 +112,7 @@ spec:
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T13:52:34Z'
+  lastPhaseTransitionTime: '2027-01-08T14:28:40Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -165,14 +121,58 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:51:58Z'
+  creationTimestamp: '2027-01-08T14:28:30Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-2
-  resourceVersion: '1317'
-  uid: bd4fa58a-38ed-45fa-b342-23a298c2b1f1
+  name: scenario-mariadb-replication-17
+  resourceVersion: '10382'
+  uid: 71aca9e6-4127-4a53-a1f3-a33567d85b3a
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: storage-orders-2
+    namespace: scenario-mariadb-replication
+    resourceVersion: '10360'
+    uid: 49f7e435-8a5c-4326-a0c8-8792ac6e8a28
+  hostPath:
+    path: /tmp/scenario-mariadb-replication-17
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-mariadb-replication
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T14:28:41Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T14:28:30Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-mariadb-replication
+  name: scenario-mariadb-replication-8
+  resourceVersion: '10389'
+  uid: 510823eb-fc37-4031-9ec7-6980f0d2fd7a
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +183,10 @@ spec:
     kind: PersistentVolumeClaim
     name: storage-orders-1
     namespace: scenario-mariadb-replication
-    resourceVersion: '1278'
-    uid: 4e092fdf-7f7e-470a-b423-b538fd18dd70
+    resourceVersion: '10346'
+    uid: b1174f38-6789-43ea-8e2a-26d04f269784
   hostPath:
-    path: /tmp/scenario-mariadb-replication-2
+    path: /tmp/scenario-mariadb-replication-8
     type: ''
   nodeAffinity:
     required:
@@ -200,13 +200,13 @@ spec:
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T13:52:36Z'
+  lastPhaseTransitionTime: '2027-01-08T14:28:41Z'
   phase: Bound
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Database
 metadata:
-  creationTimestamp: '2027-01-08T13:53:06Z'
+  creationTimestamp: '2027-01-08T14:29:25Z'
   finalizers:
   - database.k8s.mariadb.com/finalizer
   generation: 1
@@ -218,9 +218,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1470'
-  uid: 4596f20f-0dc6-47ae-ad5c-eedd2fc69af9
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10636'
+  uid: 5e1f3211-34cf-4399-a8ee-601e691dd26e
 spec:
   characterSet: utf8
   collate: utf8_general_ci
@@ -231,7 +231,7 @@ spec:
   name: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:06Z'
+  - lastTransitionTime: '2027-01-08T14:29:25Z'
     message: Created
     reason: Created
     status: 'True'
@@ -240,7 +240,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Grant
 metadata:
-  creationTimestamp: '2027-01-08T13:53:07Z'
+  creationTimestamp: '2027-01-08T14:29:27Z'
   finalizers:
   - grant.k8s.mariadb.com/finalizer
   generation: 1
@@ -252,9 +252,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1479'
-  uid: 6b0141bf-af36-4117-8eb3-587551fd0bab
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10647'
+  uid: 3d875f1d-3432-480f-afbd-aabaa0e385f6
 spec:
   cleanupPolicy: Skip
   database: mysql
@@ -272,7 +272,7 @@ spec:
   username: mariadb.sys
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:07Z'
+  - lastTransitionTime: '2027-01-08T14:29:27Z'
     message: Created
     reason: Created
     status: 'True'
@@ -285,7 +285,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Grant
 metadata:
-  creationTimestamp: '2027-01-08T13:53:08Z'
+  creationTimestamp: '2027-01-08T14:29:32Z'
   finalizers:
   - grant.k8s.mariadb.com/finalizer
   generation: 1
@@ -297,9 +297,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1495'
-  uid: c14b5d8a-6f1f-4bf5-82a2-612241127730
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10670'
+  uid: 02367db7-d574-4ee3-9f8b-f87b1ae78348
 spec:
   database: app
   grantOption: false
@@ -314,7 +314,7 @@ spec:
   username: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:08Z'
+  - lastTransitionTime: '2027-01-08T14:29:32Z'
     message: Created
     reason: Created
     status: 'True'
@@ -326,12 +326,12 @@ apiVersion: k8s.mariadb.com/v1alpha1
 kind: MariaDB
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T13:52:33Z'
+  creationTimestamp: '2027-01-08T14:28:39Z'
   generation: 3
   name: orders
   namespace: scenario-mariadb-replication
-  resourceVersion: '7230'
-  uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
+  resourceVersion: '11597'
+  uid: abffa971-559d-4dab-b8fb-952d587dc208
 spec:
   database: app
   image: mariadb:10.11.19
@@ -342,7 +342,6 @@ spec:
   port: 3306
   readinessProbe:
     initialDelaySeconds: 3
-    periodSeconds: 5
   replicas: 3
   replicasAllowEvenNumber: false
   replication:
@@ -404,22 +403,22 @@ spec:
   username: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:13:24Z'
+  - lastTransitionTime: '2027-01-08T14:31:23Z'
     message: Running
     reason: StatefulSetReady
     status: 'True'
     type: Ready
-  - lastTransitionTime: '2027-01-08T13:52:40Z'
+  - lastTransitionTime: '2027-01-08T14:28:42Z'
     message: Updated
     reason: Updated
     status: 'True'
     type: Updated
-  - lastTransitionTime: '2027-01-08T13:53:05Z'
+  - lastTransitionTime: '2027-01-08T14:29:23Z'
     message: Replication configured
     reason: ReplicationConfigured
     status: 'True'
     type: ReplicationConfigured
-  - lastTransitionTime: '2027-01-08T14:13:23Z'
+  - lastTransitionTime: '2027-01-08T14:31:21Z'
     message: Switchover complete
     reason: SwitchPrimary
     status: 'True'
@@ -431,9 +430,9 @@ status:
   replication:
     replicas:
       orders-0:
-        gtidCurrentPos: 0-11-9095
-        gtidIOPos: 0-11-9095
-        lastErrorTransitionTime: '2027-01-08T14:13:24Z'
+        gtidCurrentPos: 0-11-902
+        gtidIOPos: 0-11-902
+        lastErrorTransitionTime: '2027-01-08T14:31:22Z'
         lastIOErrno: 0
         lastIOError: ''
         lastSQLErrno: 0
@@ -443,9 +442,9 @@ status:
         slaveSQLRunning: true
         usingGtid: Current_Pos
       orders-2:
-        gtidCurrentPos: 0-11-9096
-        gtidIOPos: 0-11-9096
-        lastErrorTransitionTime: '2027-01-08T13:53:05Z'
+        gtidCurrentPos: 0-11-902
+        gtidIOPos: 0-11-902
+        lastErrorTransitionTime: '2027-01-08T14:29:24Z'
         lastIOErrno: 0
         lastIOError: ''
         lastSQLErrno: 0
@@ -458,30 +457,30 @@ status:
       orders-0: Replica
       orders-1: Primary
       orders-2: Replica
-  rootPasswordHash: d155fe590c1ce980275a5523172902cb281cb04a82946302af9d68f741c42852
+  rootPasswordHash: f0be22c3555cf4250f53d402e95902d1f5b2ce5322b6ba65f9774d32ade27ec8
   tls:
     caBundle:
     - issuer: CN=orders-ca
-      notAfter: '2030-01-07T13:52:34Z'
-      notBefore: '2027-01-08T12:52:34Z'
+      notAfter: '2030-01-07T14:28:40Z'
+      notBefore: '2027-01-08T13:28:40Z'
       subject: CN=orders-ca
     clientCert:
       issuer: CN=orders-ca
-      notAfter: '2027-04-08T13:52:34Z'
-      notBefore: '2027-01-08T12:52:34Z'
+      notAfter: '2027-04-08T14:28:40Z'
+      notBefore: '2027-01-08T13:28:40Z'
       subject: CN=orders-client
     serverCert:
       issuer: CN=orders-ca
-      notAfter: '2027-04-08T13:52:34Z'
-      notBefore: '2027-01-08T12:52:34Z'
+      notAfter: '2027-04-08T14:28:40Z'
+      notBefore: '2027-01-08T13:28:40Z'
       subject: CN=orders.scenario-mariadb-replication.svc.cluster.local
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: PhysicalBackup
 metadata:
   annotations:
-    firebreak.dev/written: '{"compression":"gzip","mariaDbRef":{"name":"orders"},"maxRetention":"168h","schedule":{"cron":"0 1 * * *","immediate":true},"storage":{"s3":{"accessKeyIdSecretKeyRef":{"key":"AWS_ACCESS_KEY_ID","name":"backup-credentials"},"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8333","prefix":"scenario-mariadb-replication/orders/20270108-dd4bfab3/daily","region":"us-east-1","secretAccessKeySecretKeyRef":{"key":"AWS_SECRET_ACCESS_KEY","name":"backup-credentials"}}},"target":"PreferReplica"}'
-  creationTimestamp: '2027-01-08T13:52:36Z'
+    firebreak.dev/written: '{"compression":"gzip","mariaDbRef":{"name":"orders"},"maxRetention":"168h","schedule":{"cron":"0 2 * * *","immediate":true},"storage":{"s3":{"accessKeyIdSecretKeyRef":{"key":"AWS_ACCESS_KEY_ID","name":"backup-credentials"},"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8333","prefix":"scenario-mariadb-replication/orders/20270108-954b5bf3/daily","region":"us-east-1","secretAccessKeySecretKeyRef":{"key":"AWS_SECRET_ACCESS_KEY","name":"backup-credentials"}}},"target":"PreferReplica"}'
+  creationTimestamp: '2027-01-08T14:28:44Z'
   generation: 2
   labels:
     app.kubernetes.io/managed-by: firebreak
@@ -493,9 +492,9 @@ metadata:
     controller: false
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1601'
-  uid: 1309aa77-e059-448a-bf3c-b14340a18dac
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10750'
+  uid: d51c6568-8d85-43aa-8def-2a2647ac4b4c
 spec:
   backoffLimit: 5
   compression: gzip
@@ -507,7 +506,7 @@ spec:
   maxRetention: 168h
   restartPolicy: OnFailure
   schedule:
-    cron: 0 1 * * *
+    cron: 0 2 * * *
     immediate: true
     suspend: false
   serviceAccountName: orders-fb-daily
@@ -518,7 +517,7 @@ spec:
         name: backup-credentials
       bucket: backups
       endpoint: s3.s3.svc.cluster.local:8333
-      prefix: scenario-mariadb-replication/orders/20270108-dd4bfab3/daily
+      prefix: scenario-mariadb-replication/orders/20270108-954b5bf3/daily
       region: us-east-1
       secretAccessKeySecretKeyRef:
         key: AWS_SECRET_ACCESS_KEY
@@ -528,18 +527,18 @@ spec:
   timeout: 1h0m0s
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:21Z'
+  - lastTransitionTime: '2027-01-08T14:29:46Z'
     message: Success
     reason: JobComplete
     status: 'True'
     type: Complete
-  lastScheduleCheckTime: '2027-01-08T13:53:08Z'
-  lastScheduleTime: '2027-01-08T13:53:08Z'
+  lastScheduleCheckTime: '2027-01-08T14:29:31Z'
+  lastScheduleTime: '2027-01-08T14:29:31Z'
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: User
 metadata:
-  creationTimestamp: '2027-01-08T13:53:06Z'
+  creationTimestamp: '2027-01-08T14:29:25Z'
   finalizers:
   - user.k8s.mariadb.com/finalizer
   generation: 1
@@ -551,9 +550,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1472'
-  uid: d41fa471-b2eb-4a40-a7fd-26adb56f104f
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10638'
+  uid: 950355d7-0a29-44aa-8b44-e5dacc89cdb2
 spec:
   cleanupPolicy: Skip
   host: localhost
@@ -566,7 +565,7 @@ spec:
   passwordPlugin: {}
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:06Z'
+  - lastTransitionTime: '2027-01-08T14:29:26Z'
     message: Created
     reason: Created
     status: 'True'
@@ -575,7 +574,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: User
 metadata:
-  creationTimestamp: '2027-01-08T13:53:07Z'
+  creationTimestamp: '2027-01-08T14:29:29Z'
   finalizers:
   - user.k8s.mariadb.com/finalizer
   generation: 1
@@ -587,9 +586,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1483'
-  uid: bfbbba7c-ae21-4cb1-85c2-0c2fd2e7f34c
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10655'
+  uid: 6b57a819-a779-4741-80d8-07bb10c13eae
 spec:
   host: '%'
   mariaDbRef:
@@ -604,7 +603,7 @@ spec:
     name: orders-password
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:07Z'
+  - lastTransitionTime: '2027-01-08T14:29:29Z'
     message: Created
     reason: Created
     status: 'True'
@@ -616,7 +615,7 @@ metadata:
   annotations:
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   generation: 1
   name: orders
   namespace: scenario-mariadb-replication
@@ -626,9 +625,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1444'
-  uid: f570ab03-0173-478f-b72e-e1e01432cf06
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10599'
+  uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Delete
@@ -644,12 +643,12 @@ spec:
   template:
     metadata:
       annotations:
-        k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-        k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+        k8s.mariadb.com/ca: 837a64bc58c31584e9e14431ed911bc8a1e09cdedd6c472ec8e24a2c9e04098b
+        k8s.mariadb.com/client-cert: ae0874a78b223ff23a5387fb46be3e65e098ee74d3b8583491032669651a82de
         k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
         k8s.mariadb.com/mariadb: orders
         k8s.mariadb.com/replication: ''
-        k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
+        k8s.mariadb.com/server-cert: d57b71405bed12c3b61ca674bf7b09a6b1c634125f8dc3aa5d5908e94ee900dc
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: mariadb
@@ -731,7 +730,7 @@ spec:
             port: 5566
             scheme: HTTP
           initialDelaySeconds: 3
-          periodSeconds: 5
+          periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
         resources: {}
@@ -1024,11 +1023,11 @@ status:
   availableReplicas: 3
   collisionCount: 0
   currentReplicas: 3
-  currentRevision: orders-6bc6495cbc
+  currentRevision: orders-c965596cb
   observedGeneration: 1
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-6bc6495cbc
+  updateRevision: orders-c965596cb
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -1036,12 +1035,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T13:53:13Z'
+  creationTimestamp: '2027-01-08T14:30:06Z'
   generation: 1
   name: client
   namespace: scenario-mariadb-replication
-  resourceVersion: '1575'
-  uid: 3d7cad58-ced9-456b-bff9-9866d2aa2edd
+  resourceVersion: '10859'
+  uid: bae11b07-f153-47d5-9ee2-e5c8e71c8239
 spec:
   containers:
   - command:
@@ -1049,7 +1048,7 @@ spec:
     - /pods/writer.py
     - mariadb
     - orders-primary
-    - '941639200'
+    - '941859800'
     env:
     - name: PGPASSWORD
       valueFrom:
@@ -1059,7 +1058,9 @@ spec:
     image: mariadb:e2e
     imagePullPolicy: IfNotPresent
     name: client
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: File
     volumeMounts:
@@ -1093,27 +1094,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:15Z'
+    lastTransitionTime: '2027-01-08T14:30:08Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:13Z'
+    lastTransitionTime: '2027-01-08T14:30:06Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:15Z'
+    lastTransitionTime: '2027-01-08T14:30:08Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:15Z'
+    lastTransitionTime: '2027-01-08T14:30:08Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:13Z'
+    lastTransitionTime: '2027-01-08T14:30:06Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1122,40 +1123,42 @@ status:
     lastState: {}
     name: client
     ready: true
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:53:14Z'
+        startedAt: '2027-01-08T14:30:07Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.12
-  qosClass: BestEffort
-  startTime: '2027-01-08T13:53:13Z'
+  podIP: 10.244.0.64
+  qosClass: Burstable
+  startTime: '2027-01-08T14:30:06Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-    k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+    k8s.mariadb.com/ca: 837a64bc58c31584e9e14431ed911bc8a1e09cdedd6c472ec8e24a2c9e04098b
+    k8s.mariadb.com/client-cert: ae0874a78b223ff23a5387fb46be3e65e098ee74d3b8583491032669651a82de
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
-  creationTimestamp: '2027-01-08T13:52:34Z'
+    k8s.mariadb.com/server-cert: d57b71405bed12c3b61ca674bf7b09a6b1c634125f8dc3aa5d5908e94ee900dc
+  creationTimestamp: '2027-01-08T14:28:40Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-6bc6495cbc
+    controller-revision-hash: orders-c965596cb
     k8s.mariadb.com/role: replica
     statefulset.kubernetes.io/pod-name: orders-0
   name: orders-0
@@ -1166,9 +1169,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '7073'
-  uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+    uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
+  resourceVersion: '11476'
+  uid: 8de132b9-d55c-4fa3-b335-2918c56488be
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1245,7 +1248,7 @@ spec:
         port: 5566
         scheme: HTTP
       initialDelaySeconds: 3
-      periodSeconds: 5
+      periodSeconds: 10
       successThreshold: 1
       timeoutSeconds: 5
     resources: {}
@@ -1536,27 +1539,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:37Z'
+    lastTransitionTime: '2027-01-08T14:28:57Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:39Z'
+    lastTransitionTime: '2027-01-08T14:28:59Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:55Z'
+    lastTransitionTime: '2027-01-08T14:29:14Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:55Z'
+    lastTransitionTime: '2027-01-08T14:29:14Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:34Z'
+    lastTransitionTime: '2027-01-08T14:28:53Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1570,7 +1573,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:40Z'
+        startedAt: '2027-01-08T14:29:01Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1591,7 +1594,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:40Z'
+        startedAt: '2027-01-08T14:29:00Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1615,9 +1618,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:52:39Z'
+        finishedAt: '2027-01-08T14:28:58Z'
         reason: Completed
-        startedAt: '2027-01-08T13:52:37Z'
+        startedAt: '2027-01-08T14:28:56Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1631,28 +1634,28 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.9
+  podIP: 10.244.0.59
   qosClass: BestEffort
-  startTime: '2027-01-08T13:52:34Z'
+  startTime: '2027-01-08T14:28:54Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-    k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+    k8s.mariadb.com/ca: 837a64bc58c31584e9e14431ed911bc8a1e09cdedd6c472ec8e24a2c9e04098b
+    k8s.mariadb.com/client-cert: ae0874a78b223ff23a5387fb46be3e65e098ee74d3b8583491032669651a82de
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
-  creationTimestamp: '2027-01-08T13:52:35Z'
+    k8s.mariadb.com/server-cert: d57b71405bed12c3b61ca674bf7b09a6b1c634125f8dc3aa5d5908e94ee900dc
+  creationTimestamp: '2027-01-08T14:28:41Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-6bc6495cbc
+    controller-revision-hash: orders-c965596cb
     k8s.mariadb.com/role: primary
     statefulset.kubernetes.io/pod-name: orders-1
   name: orders-1
@@ -1663,9 +1666,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '7072'
-  uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
+    uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
+  resourceVersion: '11478'
+  uid: f0e4da9d-4e22-451b-9d8d-13f17662baec
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1742,7 +1745,7 @@ spec:
         port: 5566
         scheme: HTTP
       initialDelaySeconds: 3
-      periodSeconds: 5
+      periodSeconds: 10
       successThreshold: 1
       timeoutSeconds: 5
     resources: {}
@@ -2033,27 +2036,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:40Z'
+    lastTransitionTime: '2027-01-08T14:28:57Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:42Z'
+    lastTransitionTime: '2027-01-08T14:28:57Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:54Z'
+    lastTransitionTime: '2027-01-08T14:29:15Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:54Z'
+    lastTransitionTime: '2027-01-08T14:29:15Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:37Z'
+    lastTransitionTime: '2027-01-08T14:28:53Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2067,7 +2070,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:44Z'
+        startedAt: '2027-01-08T14:28:58Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2088,7 +2091,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:43Z'
+        startedAt: '2027-01-08T14:28:57Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2112,9 +2115,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:52:42Z'
+        finishedAt: '2027-01-08T14:28:56Z'
         reason: Completed
-        startedAt: '2027-01-08T13:52:40Z'
+        startedAt: '2027-01-08T14:28:56Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2128,28 +2131,28 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.11
+  podIP: 10.244.0.60
   qosClass: BestEffort
-  startTime: '2027-01-08T13:52:37Z'
+  startTime: '2027-01-08T14:28:54Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-    k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+    k8s.mariadb.com/ca: 837a64bc58c31584e9e14431ed911bc8a1e09cdedd6c472ec8e24a2c9e04098b
+    k8s.mariadb.com/client-cert: ae0874a78b223ff23a5387fb46be3e65e098ee74d3b8583491032669651a82de
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
-  creationTimestamp: '2027-01-08T13:52:35Z'
+    k8s.mariadb.com/server-cert: d57b71405bed12c3b61ca674bf7b09a6b1c634125f8dc3aa5d5908e94ee900dc
+  creationTimestamp: '2027-01-08T14:28:41Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-6bc6495cbc
+    controller-revision-hash: orders-c965596cb
     k8s.mariadb.com/role: replica
     statefulset.kubernetes.io/pod-name: orders-2
   name: orders-2
@@ -2160,9 +2163,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1461'
-  uid: 1849f4f2-9bed-4902-bbc4-78e26eb1316d
+    uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
+  resourceVersion: '10624'
+  uid: 6be2415a-96d0-4bd8-a77d-1cc57471b703
 spec:
   automountServiceAccountToken: false
   containers:
@@ -2239,7 +2242,7 @@ spec:
         port: 5566
         scheme: HTTP
       initialDelaySeconds: 3
-      periodSeconds: 5
+      periodSeconds: 10
       successThreshold: 1
       timeoutSeconds: 5
     resources: {}
@@ -2530,27 +2533,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:38Z'
+    lastTransitionTime: '2027-01-08T14:28:57Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:42Z'
+    lastTransitionTime: '2027-01-08T14:28:59Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:57Z'
+    lastTransitionTime: '2027-01-08T14:29:15Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:57Z'
+    lastTransitionTime: '2027-01-08T14:29:15Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:36Z'
+    lastTransitionTime: '2027-01-08T14:28:53Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2564,7 +2567,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:43Z'
+        startedAt: '2027-01-08T14:29:01Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2585,7 +2588,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:43Z'
+        startedAt: '2027-01-08T14:29:00Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2609,9 +2612,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:52:41Z'
+        finishedAt: '2027-01-08T14:28:58Z'
         reason: Completed
-        startedAt: '2027-01-08T13:52:38Z'
+        startedAt: '2027-01-08T14:28:56Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2625,32 +2628,32 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.10
+  podIP: 10.244.0.61
   qosClass: BestEffort
-  startTime: '2027-01-08T13:52:36Z'
+  startTime: '2027-01-08T14:28:54Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T13:53:14Z'
-  generateName: orders-fb-daily-20270108135308-
+  creationTimestamp: '2027-01-08T14:29:36Z'
+  generateName: orders-fb-daily-20270108142931-
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    batch.kubernetes.io/job-name: orders-fb-daily-20270108135308
-    controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    job-name: orders-fb-daily-20270108135308
-  name: orders-fb-daily-20270108135308-2hrbh
+    batch.kubernetes.io/controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+    batch.kubernetes.io/job-name: orders-fb-daily-20270108142931
+    controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+    job-name: orders-fb-daily-20270108142931
+  name: orders-fb-daily-20270108142931-hwv8l
   namespace: scenario-mariadb-replication
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: orders-fb-daily-20270108135308
-    uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-  resourceVersion: '1598'
-  uid: 9b074296-5c1c-4064-a8ef-50a5fde81c8d
+    name: orders-fb-daily-20270108142931
+    uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+  resourceVersion: '10742'
+  uid: 3e5960e5-c6f5-45c1-a0c8-d77a6ecd0e4b
 spec:
   affinity:
     podAffinity:
@@ -2683,7 +2686,7 @@ spec:
     - --s3-region
     - us-east-1
     - --s3-prefix
-    - scenario-mariadb-replication/orders/20270108-dd4bfab3/daily
+    - scenario-mariadb-replication/orders/20270108-954b5bf3/daily
     - --physical-backup-dir-path
     - /backup/full
     env:
@@ -2714,7 +2717,7 @@ spec:
   enableServiceLinks: true
   initContainers:
   - args:
-    - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108135308.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
+    - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108142931.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
     command:
     - bash
     - -c
@@ -2793,30 +2796,30 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:20Z'
+    lastTransitionTime: '2027-01-08T14:29:44Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:17Z'
+    lastTransitionTime: '2027-01-08T14:29:40Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:19Z'
+    lastTransitionTime: '2027-01-08T14:29:42Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:19Z'
+    lastTransitionTime: '2027-01-08T14:29:42Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:14Z'
+    lastTransitionTime: '2027-01-08T14:29:36Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2831,9 +2834,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:53:18Z'
+        finishedAt: '2027-01-08T14:29:42Z'
         reason: Completed
-        startedAt: '2027-01-08T13:53:17Z'
+        startedAt: '2027-01-08T14:29:40Z'
     volumeMounts:
     - mountPath: /backup
       name: backup
@@ -2853,9 +2856,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:53:16Z'
+        finishedAt: '2027-01-08T14:29:40Z'
         reason: Completed
-        startedAt: '2027-01-08T13:53:15Z'
+        startedAt: '2027-01-08T14:29:38Z'
     volumeMounts:
     - mountPath: /backup
       name: backup
@@ -2865,9 +2868,9 @@ status:
       name: storage
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.13
+  podIP: 10.244.0.62
   qosClass: BestEffort
-  startTime: '2027-01-08T13:53:14Z'
+  startTime: '2027-01-08T14:29:36Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -2875,7 +2878,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -2890,9 +2893,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1274'
-  uid: 9de69d9c-7423-47e3-a8ba-965c6649f52f
+    uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
+  resourceVersion: '10351'
+  uid: a4616e00-3204-40fc-b0b2-178b8364fc51
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2901,7 +2904,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-13
+  volumeName: scenario-mariadb-replication-11
 status:
   accessModes:
   - ReadWriteOnce
@@ -2915,7 +2918,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:52:35Z'
+  creationTimestamp: '2027-01-08T14:28:41Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -2930,9 +2933,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1310'
-  uid: 4e092fdf-7f7e-470a-b423-b538fd18dd70
+    uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
+  resourceVersion: '10381'
+  uid: b1174f38-6789-43ea-8e2a-26d04f269784
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2941,7 +2944,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-2
+  volumeName: scenario-mariadb-replication-8
 status:
   accessModes:
   - ReadWriteOnce
@@ -2955,7 +2958,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:52:35Z'
+  creationTimestamp: '2027-01-08T14:28:41Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -2970,9 +2973,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1311'
-  uid: 4d9d7ffb-bbb5-4254-b96b-7c0f7511312a
+    uid: f4d68c1a-bc26-4708-87f3-0655ad0a8216
+  resourceVersion: '10376'
+  uid: 49f7e435-8a5c-4326-a0c8-8792ac6e8a28
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2981,7 +2984,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-1
+  volumeName: scenario-mariadb-replication-17
 status:
   accessModes:
   - ReadWriteOnce
@@ -2992,7 +2995,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   name: orders
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3001,13 +3004,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1337'
-  uid: cc86ec3d-b273-47cc-bfe2-d12853b74619
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10328'
+  uid: b99659a6-7505-4aa3-b3ee-6dcab8a0a782
 spec:
-  clusterIP: 10.96.0.240
+  clusterIP: 10.96.0.185
   clusterIPs:
-  - 10.96.0.240
+  - 10.96.0.185
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3028,7 +3031,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:38Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   name: orders-internal
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3037,9 +3040,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1331'
-  uid: c88acec7-fa9d-4744-9f15-d3e9f4f5c499
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10320'
+  uid: d88251c3-3da4-4595-be0c-5fe8f3e9e6e2
 spec:
   clusterIP: None
   clusterIPs:
@@ -3073,7 +3076,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   name: orders-primary
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3082,13 +3085,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '7078'
-  uid: 71c896f9-3aeb-4308-b6fd-ecce8acf035c
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '11486'
+  uid: aea26567-9449-41d7-a8c0-6ede330f1563
 spec:
-  clusterIP: 10.96.0.196
+  clusterIP: 10.96.0.127
   clusterIPs:
-  - 10.96.0.196
+  - 10.96.0.127
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3110,7 +3113,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T14:28:41Z'
   name: orders-secondary
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3119,13 +3122,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1345'
-  uid: 7b0fb40f-f2d2-461e-9d2d-015db3788732
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10344'
+  uid: 76072445-51e0-4e6a-ba84-65d39e8d1869
 spec:
-  clusterIP: 10.96.0.90
+  clusterIP: 10.96.0.184
   clusterIPs:
-  - 10.96.0.90
+  - 10.96.0.184
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3143,7 +3146,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T13:52:38Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   generation: 1
   name: orders
   namespace: scenario-mariadb-replication
@@ -3153,9 +3156,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1441'
-  uid: 86863034-8c55-4434-a09f-5d11b0a8232b
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10598'
+  uid: 33c72229-1c00-4e29-864f-348540846842
 spec:
   minAvailable: 50%
   selector:
@@ -3164,7 +3167,7 @@ spec:
       app.kubernetes.io/name: mariadb
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:52:57Z'
+  - lastTransitionTime: '2027-01-08T14:29:15Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -3179,14 +3182,14 @@ status:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  creationTimestamp: '2027-01-08T13:53:14Z'
+  creationTimestamp: '2027-01-08T14:29:36Z'
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    batch.kubernetes.io/job-name: orders-fb-daily-20270108135308
-    controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    job-name: orders-fb-daily-20270108135308
-  name: orders-fb-daily-20270108135308
+    batch.kubernetes.io/controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+    batch.kubernetes.io/job-name: orders-fb-daily-20270108142931
+    controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+    job-name: orders-fb-daily-20270108142931
+  name: orders-fb-daily-20270108142931
   namespace: scenario-mariadb-replication
   ownerReferences:
   - apiVersion: k8s.mariadb.com/v1alpha1
@@ -3194,9 +3197,9 @@ metadata:
     controller: true
     kind: PhysicalBackup
     name: orders-fb-daily
-    uid: 1309aa77-e059-448a-bf3c-b14340a18dac
-  resourceVersion: '1599'
-  uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
+    uid: d51c6568-8d85-43aa-8def-2a2647ac4b4c
+  resourceVersion: '10744'
+  uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
 spec:
   backoffLimit: 5
   completionMode: NonIndexed
@@ -3206,16 +3209,16 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
+      batch.kubernetes.io/controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
   suspend: false
   template:
     metadata:
       labels:
-        batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-        batch.kubernetes.io/job-name: orders-fb-daily-20270108135308
-        controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-        job-name: orders-fb-daily-20270108135308
-      name: orders-fb-daily-20270108135308
+        batch.kubernetes.io/controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+        batch.kubernetes.io/job-name: orders-fb-daily-20270108142931
+        controller-uid: 5c3ef281-aa49-4fb0-aa35-cd224d75ff45
+        job-name: orders-fb-daily-20270108142931
+      name: orders-fb-daily-20270108142931
       namespace: scenario-mariadb-replication
     spec:
       affinity:
@@ -3249,7 +3252,7 @@ spec:
         - --s3-region
         - us-east-1
         - --s3-prefix
-        - scenario-mariadb-replication/orders/20270108-dd4bfab3/daily
+        - scenario-mariadb-replication/orders/20270108-954b5bf3/daily
         - --physical-backup-dir-path
         - /backup/full
         env:
@@ -3279,7 +3282,7 @@ spec:
       dnsPolicy: ClusterFirst
       initContainers:
       - args:
-        - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108135308.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
+        - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108142931.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
         command:
         - bash
         - -c
@@ -3344,22 +3347,22 @@ spec:
         persistentVolumeClaim:
           claimName: storage-orders-1
 status:
-  completionTime: '2027-01-08T13:53:21Z'
+  completionTime: '2027-01-08T14:29:45Z'
   conditions:
-  - lastProbeTime: '2027-01-08T13:53:21Z'
-    lastTransitionTime: '2027-01-08T13:53:21Z'
+  - lastProbeTime: '2027-01-08T14:29:45Z'
+    lastTransitionTime: '2027-01-08T14:29:45Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T13:53:21Z'
-    lastTransitionTime: '2027-01-08T13:53:21Z'
+  - lastProbeTime: '2027-01-08T14:29:45Z'
+    lastTransitionTime: '2027-01-08T14:29:45Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
   ready: 0
-  startTime: '2027-01-08T13:53:14Z'
+  startTime: '2027-01-08T14:29:36Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -3367,7 +3370,7 @@ status:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   name: orders-config-default
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3376,14 +3379,14 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1248'
-  uid: dd105f1d-41b1-4e55-b5da-4fe6ca162ab4
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10304'
+  uid: 8280acb9-1720-4d3e-b893-2c5e64098e7c
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   name: orders-config-tls
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3392,45 +3395,45 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1253'
-  uid: b4aa30bd-33c7-4f81-a111-2b2a2fa85733
+    uid: abffa971-559d-4dab-b8fb-952d587dc208
+  resourceVersion: '10309'
+  uid: 93e9bcef-4120-4070-9033-0d5e0bcf4357
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T13:52:57Z'
-  creationTimestamp: '2027-01-08T13:52:39Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:29:15Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders
   namespace: scenario-mariadb-replication
-  resourceVersion: '1440'
-  uid: 5bf351a9-07db-4c54-ae43-93d655b91f35
+  resourceVersion: '10597'
+  uid: 933554de-7e43-4ed7-8e0b-ce92138a17ae
 subsets:
 - addresses:
-  - ip: 10.244.0.10
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-2
-      namespace: scenario-mariadb-replication
-      uid: 1849f4f2-9bed-4902-bbc4-78e26eb1316d
-  - ip: 10.244.0.11
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-1
-      namespace: scenario-mariadb-replication
-      uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
-  - ip: 10.244.0.9
+  - ip: 10.244.0.59
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+      uid: 8de132b9-d55c-4fa3-b335-2918c56488be
+  - ip: 10.244.0.60
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-1
+      namespace: scenario-mariadb-replication
+      uid: f0e4da9d-4e22-451b-9d8d-13f17662baec
+  - ip: 10.244.0.61
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-2
+      namespace: scenario-mariadb-replication
+      uid: 6be2415a-96d0-4bd8-a77d-1cc57471b703
   ports:
   - name: mariadb
     port: 3306
@@ -3439,40 +3442,40 @@ subsets:
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
     service.kubernetes.io/headless: ''
   name: orders-internal
   namespace: scenario-mariadb-replication
-  resourceVersion: '1364'
-  uid: 3448bede-6e14-49af-a259-b7f553afdf6b
+  resourceVersion: '10485'
+  uid: b248a9af-5d16-4020-9028-4ca108ae23cb
 subsets:
 - addresses:
-  - hostname: orders-2
-    ip: 10.244.0.10
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-2
-      namespace: scenario-mariadb-replication
-      uid: 1849f4f2-9bed-4902-bbc4-78e26eb1316d
-  - hostname: orders-1
-    ip: 10.244.0.11
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-1
-      namespace: scenario-mariadb-replication
-      uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
   - hostname: orders-0
-    ip: 10.244.0.9
+    ip: 10.244.0.59
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+      uid: 8de132b9-d55c-4fa3-b335-2918c56488be
+  - hostname: orders-1
+    ip: 10.244.0.60
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-1
+      namespace: scenario-mariadb-replication
+      uid: f0e4da9d-4e22-451b-9d8d-13f17662baec
+  - hostname: orders-2
+    ip: 10.244.0.61
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-2
+      namespace: scenario-mariadb-replication
+      uid: 6be2415a-96d0-4bd8-a77d-1cc57471b703
   ports:
   - name: agent-probe
     port: 5566
@@ -3488,23 +3491,23 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T13:52:54Z'
-  creationTimestamp: '2027-01-08T13:52:39Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:29:15Z'
+  creationTimestamp: '2027-01-08T14:28:40Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders-primary
   namespace: scenario-mariadb-replication
-  resourceVersion: '7080'
-  uid: d26cfe51-a57a-4c37-a9dc-9b0155635d6a
+  resourceVersion: '11487'
+  uid: 18cd0752-bc28-4d46-a89a-6269d0899c25
 subsets:
 - addresses:
-  - ip: 10.244.0.11
+  - ip: 10.244.0.60
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-1
       namespace: scenario-mariadb-replication
-      uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
+      uid: f0e4da9d-4e22-451b-9d8d-13f17662baec
   ports:
   - name: mariadb
     port: 3306
