@@ -76,18 +76,13 @@ fn of_stateful_set<'i>(old: &Object, new: &Object, inventory: &'i Inventory) -> 
     if ordinals(old, 0) == ordinals(new, 0) || !is_scale && policy["whenScaled"] != "Delete" {
         return Vec::new();
     }
+
+    let kept = ordinals(new, inventory.first_ordinal_of_scale(new));
     let owner = Owner::stateful_set(&reference.name);
     let databases = Guarded::all_in(&reference.namespace, inventory);
     databases
         .filter(|database| database.data.owners.contains(&owner))
         .filter_map(|database| {
-            let running = || {
-                let mounted = database.data.volumes.iter().filter(|own| own.member.is_some());
-                let templates = mounted.filter_map(|volume| volume.template.as_ref());
-                templates.filter(|template| template.stateful_set == owner.name)
-            };
-            let first = running().map(|template| template.ordinal).min().filter(|_| is_scale);
-            let kept = ordinals(new, first.unwrap_or(0));
             // Only the claims of the pods that are removed go.
             database.scaled_down(|volume| {
                 volume.member.is_some()

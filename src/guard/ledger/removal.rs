@@ -6,13 +6,13 @@ use std::time::Duration;
 use jiff::Timestamp;
 use serde_json::json;
 
-use super::TENTATIVE_TIMEOUT;
 use super::reservation::{Reservation, State};
+use super::{RELEASE_TIMEOUT, TENTATIVE_TIMEOUT};
 use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Operation, Request};
 use crate::guard::judge::Verdict;
 use crate::model::assessment::age_of;
-use crate::model::inventory::{CLAIM, ClaimState, GroupId, Inventory, PodId};
+use crate::model::inventory::{CLAIM, ClaimState, DisruptionBudget, GroupId, Inventory, PodId};
 
 /// Time after which the API server can no longer carry out a request that firebreak has admitted. It calls all webhooks
 /// at once, and waits for the slowest for at most 30 seconds.
@@ -110,7 +110,9 @@ impl Reservation {
     /// Whether it is that of a removal so long ago that no leader can be maintaining the ledger.
     pub(crate) fn has_outlasted_removal(&self, now: Timestamp) -> bool {
         let age = self.since.parse().ok().and_then(|since| age_of(since, now));
-        self.is_removal() && age.is_some_and(|age| age > TENTATIVE_TIMEOUT)
+        let is_releasing = self.state == State::Releasing;
+        let limit = TENTATIVE_TIMEOUT + if is_releasing { RELEASE_TIMEOUT } else { Duration::ZERO };
+        self.is_removal() && age.is_some_and(|age| age > limit)
     }
 
     /// Whether the `current` pod or claim shows that the API server has not carried out the removal so far.
@@ -120,13 +122,19 @@ impl Reservation {
 
     /// Returns the time after which a removal that has not happened never will.
     pub(crate) fn refusal_timeout(&self, inventory: &Inventory) -> Duration {
-        let Some(pod) = self.unseen_pod(inventory) else { return ADMISSION_TIMEOUT };
+        if self.holding_budget(inventory).is_some() { REFUSAL_TIMEOUT } else { ADMISSION_TIMEOUT }
+    }
 
-        let is_held = inventory.budgets_of(&self.holder().namespace).iter().any(|budget| {
+    /// Returns a PodDisruptionBudget for which the API server would refuse the eviction of its pod.
+    pub(crate) fn holding_budget<'i>(
+        &self,
+        inventory: &'i Inventory,
+    ) -> Option<&'i DisruptionBudget> {
+        let pod = self.unseen_pod(inventory)?;
+        inventory.budgets_of(&self.holder().namespace).iter().find(|budget| {
             let healthy = budget.pods.iter().filter(|pod| inventory.pod(**pod).healthy).count();
             budget.pods.contains(&pod) && healthy <= budget.min_healthy as usize
-        });
-        if is_held { REFUSAL_TIMEOUT } else { ADMISSION_TIMEOUT }
+        })
     }
 
     /// Returns the pod that is being removed, while an inventory shows neither that nor its replacement.

@@ -45,7 +45,10 @@ fn next_state(
     waited: Duration,
 ) -> Option<State> {
     if reservation.is_removal() {
-        return (waited < super::removal::REMOVAL_TIMEOUT).then_some(reservation.state);
+        if reservation.state != State::Releasing && waited < super::removal::REMOVAL_TIMEOUT {
+            return Some(reservation.state);
+        }
+        return reservation.has_uncounted_voters(inventory).then_some(State::Releasing);
     }
     if reservation.is_unobserved_in(inventory) && waited < TENTATIVE_TIMEOUT {
         return Some(State::Tentative);

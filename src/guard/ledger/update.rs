@@ -1,4 +1,4 @@
-//! Short reservations for what an admitted update takes: members, and archives.
+//! Reservations for what an admitted update takes: members, and archives.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,7 @@ use crate::api::policy::GROUP;
 use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::guard::case;
-use crate::guard::members::ToReserve;
+use crate::guard::members::{Departure, Manner, ToReserve};
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::{ArchiveClaim, GroupId, Inventory};
 
@@ -27,6 +27,35 @@ struct Taken {
     /// Names of the databases whose other members will follow.
     rollouts: Vec<String>,
     archives: Vec<ArchiveClaim>,
+    quorums: Vec<QuorumBefore>,
+}
+
+/// The quorum of a database before a scale-down whose members keep their votes, and leave no claim. Once their pods
+/// are gone, only the ledger knows of them.
+#[derive(Debug, Serialize, Deserialize)]
+struct QuorumBefore {
+    database: String,
+    votes: u32,
+    members: Vec<String>,
+}
+
+impl QuorumBefore {
+    fn of(departure: &Departure, inventory: &Inventory) -> Option<Self> {
+        let group = inventory.group(departure.database);
+        // After a scale to zero, no member is left that remembers the others.
+        if departure.manner != (Manner::ScaleDown { leaves_membership: false })
+            || departure.members.len() >= group.members.len()
+        {
+            return None;
+        }
+
+        let pods = departure.members.iter().map(|member| inventory.pod(*member));
+        Some(Self {
+            database: group.name.to_string(),
+            votes: group.database.as_ref()?.votes_that_leave_no_trace()?,
+            members: pods.map(|pod| pod.name.to_string()).collect(),
+        })
+    }
 }
 
 #[derive(Debug, Serialize, Deserialize)]
@@ -61,6 +90,8 @@ pub(crate) fn reserve_update(
     let mut name = subject.name;
     let mut taken = Taken { archives: archives.clone(), ..Taken::default() };
     for departure in departures {
+        taken.quorums.extend(QuorumBefore::of(departure, inventory));
+
         let starts_rollout = departure.is_rollout();
         if starts_rollout {
             taken.rollouts.push(inventory.group(departure.database).name.to_string());
@@ -93,24 +124,48 @@ impl Reservation {
         self.object.is(GROUP, KIND)
     }
 
+    fn taken(&self) -> Taken {
+        Taken::deserialize(&self.object.value()["spec"]).unwrap_or_default()
+    }
+
+    fn databases_named(&self, name: &str, inventory: &Inventory) -> Vec<GroupId> {
+        let groups = inventory.groups_in(&self.holder().namespace);
+        groups.filter(|(_, group)| group.name == name).map(|(id, _)| id).collect()
+    }
+
+    /// Whether it is that of a scale-down that has taken voters which an inventory does not count.
+    pub(super) fn has_uncounted_voters(&self, inventory: &Inventory) -> bool {
+        self.is_update()
+            && self.taken().quorums.iter().any(|before| {
+                let databases = self.databases_named(&before.database, inventory);
+                databases.into_iter().any(|id| inventory.has_fewer_votes(id, before.votes))
+            })
+    }
+
     /// Changes an inventory as the update will.
     pub(super) fn apply_update(&self, inventory: &mut Inventory) {
-        let taken = Taken::deserialize(&self.object.value()["spec"]).unwrap_or_default();
-        let namespace = &self.holder().namespace;
+        let taken = self.taken();
 
-        for member in taken.members {
-            if let Some(pod) = still_running(inventory, namespace, &member.name, member.created) {
+        for before in &taken.quorums {
+            for database in self.databases_named(&before.database, inventory) {
+                inventory.mark_scaled_down(database, before.votes, &before.members);
+            }
+        }
+        // By now the cache shows everything else.
+        if self.state == State::Releasing {
+            return;
+        }
+
+        for Member { name, created } in taken.members {
+            if let Some(pod) = still_running(inventory, &self.holder().namespace, &name, created) {
                 inventory.mark_reserved(pod);
             }
         }
 
-        let databases = inventory.groups_in(namespace);
-        let rolling: Vec<GroupId> = databases
-            .filter(|(_, group)| taken.rollouts.iter().any(|name| group.name == *name))
-            .map(|(id, _)| id)
-            .collect();
-        for database in rolling {
-            inventory.mark_rolling_out(database);
+        for name in &taken.rollouts {
+            for database in self.databases_named(name, inventory) {
+                inventory.mark_rolling_out(database);
+            }
         }
 
         inventory.claim_archives(taken.archives);

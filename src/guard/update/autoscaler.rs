@@ -63,7 +63,14 @@ fn of_scale(change: &Change<'_>, autoscaler: &Object, replicas: u64) -> Option<V
         ..change.request.clone()
     };
 
-    // The size of the target is known only from its members.
+    if subject.kind == "StatefulSet"
+        && let Some(ordinals) = change.inventory.ordinals_of(&subject.namespace, &subject.name)
+    {
+        let present = u64::from(ordinals.end - ordinals.start);
+        return Some(super::harms(&request(present), change.inventory));
+    }
+
+    // The size of any other target is known only from its members.
     let probe = request(u64::MAX);
     let of_target = Change::of(&probe, change.inventory)?;
     let Affected { database, .. } = *of_target.databases().first()?;

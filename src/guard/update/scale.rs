@@ -34,13 +34,8 @@ fn removed(change: &Change<'_>, members: &[PodId]) -> Vec<PodId> {
         members.sort_by_key(|member| !pod(member).healthy);
         return members.split_off(replicas(change).1.min(members.len()));
     }
-    // A Scale lacks the first ordinal.
-    let first = members
-        .iter()
-        .filter_map(|member| pod(member).ordinal())
-        .min()
-        .filter(|_| change.is_scale());
-    let ordinals = |object: &Object| deletion::ordinals(object, first.unwrap_or(0));
+    let first = change.inventory.first_ordinal_of_scale(new);
+    let ordinals = |object: &Object| deletion::ordinals(object, first);
     let has = |range: &Range<u32>, member: &PodId| {
         pod(member).ordinal().is_some_and(|ordinal| range.contains(&ordinal))
     };
@@ -90,16 +85,19 @@ pub(super) fn of_resource(
         return None;
     }
 
-    // An operator that manages each pod by itself spares the primary.
     let Affected { id, database } = affected;
-    let spares_primary = !database.is_one_stateful_set();
+    let ordinal = |member: &PodId| change.inventory.pod(*member).ordinal();
     let mut members = database.group.members.clone();
-    members.sort_by_key(|member| {
-        let is_spared = spares_primary && database.is_primary(*member);
-        (!is_spared, change.inventory.pod(*member).ordinal())
-    });
+    if database.is_one_stateful_set() {
+        // The highest ordinals go, even if a lower one has no pod at the moment.
+        members.retain(|member| ordinal(member).is_some_and(|ordinal| u64::from(ordinal) >= stay));
+        members.sort_by_key(ordinal);
+    } else {
+        // An operator that manages each pod by itself spares the primary.
+        members.sort_by_key(|member| (!database.is_primary(*member), ordinal(member)));
+        members = members.split_off(members.len().min(usize::try_from(stay).ok()?));
+    }
 
-    let members = members.split_off(members.len().min(usize::try_from(stay).ok()?));
     let manner = Manner::ScaleDown { leaves_membership: true };
     (!members.is_empty()).then_some(Departure { database: id, members, manner })
 }

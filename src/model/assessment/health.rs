@@ -261,12 +261,18 @@ impl<'a> Health<'a> {
 
     /// States that members of an earlier scale-down count for the quorum, if any do.
     pub(crate) fn former_members(self) -> Option<String> {
-        let former = &self.database.replication.former_members;
-        (!former.is_empty()).then(|| {
+        let replication = &self.database.replication;
+        if replication.former_members.is_empty() {
+            return None;
+        }
+
+        let names = replication.former_members.join(" and ");
+        Some(if replication.is_scaled_down_without_trace {
+            format!("its quorum counts the former members {names}, which a recent scale-down took")
+        } else {
             format!(
-                "its quorum counts the former members {}, whose claims are left; \
-                 if they were taken out of the membership, delete those claims",
-                former.join(" and ")
+                "its quorum counts the former members {names}, whose claims are left; \
+                 if they were taken out of the membership, delete those claims"
             )
         })
     }

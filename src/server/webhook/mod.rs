@@ -5,6 +5,7 @@
 mod deadline;
 pub mod reservations;
 mod removals;
+mod turns;
 pub(crate) mod run;
 pub mod exemption_usage;
 pub(crate) mod denial_history;

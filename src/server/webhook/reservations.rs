@@ -16,6 +16,7 @@ use jiff::Timestamp;
 use tokio::sync::{Mutex, MutexGuard};
 
 use super::removals::{AdmittedRemovals, denial_without_reservation};
+use super::turns::WaitingEvictions;
 use crate::admit::view::judge_with_reservations;
 use crate::admit::view::{View, warn_of_reservations};
 use crate::base::calendar::format_measured;
@@ -50,6 +51,7 @@ pub struct Ledgers {
     store: Arc<dyn LedgerStore>,
     locks: Vec<Mutex<()>>,
     admitted: AdmittedRemovals,
+    waiting: WaitingEvictions,
 }
 
 /// A request and its verdict before reservations are considered.
@@ -84,7 +86,12 @@ impl Ledgers {
     #[must_use]
     pub fn new(store: Arc<dyn LedgerStore>) -> Self {
         let locks = (0..LOCK_COUNT).map(|_| Mutex::new(())).collect();
-        Self { store, locks, admitted: AdmittedRemovals::default() }
+        Self {
+            store,
+            locks,
+            admitted: AdmittedRemovals::default(),
+            waiting: WaitingEvictions::default(),
+        }
     }
 
     /// Reserves what an allowed request may hit. Returns the original verdict, or a denial if other
@@ -107,12 +114,18 @@ impl Ledgers {
         let Some(pending) = judged.pending_reservation() else {
             return (judged.verdict.clone(), Vec::new());
         };
+        if let Some(denial) = self.waiting.denial(judged, &pending.new, &pending.ledgers) {
+            return (denial, Vec::new());
+        }
+
         let limit = limit.min(RESERVE_TIMEOUT);
         let reserved = self.reserve(judged, &pending);
         let message = match tokio::time::timeout(limit, reserved).await {
             Ok(Ok(result)) => {
                 // From then on the ledger decides, because only the leader learns of a refusal.
                 self.remember(judged, &pending, &result.0, REFUSAL_TIMEOUT);
+                let has_to_wait = result.0.decision == Decision::Deny;
+                self.waiting.note(judged, &pending.new, &pending.ledgers, has_to_wait);
                 return result;
             }
             Ok(Err(refused)) => format!("failed to reserve targets in the ledger: {refused}"),

@@ -112,7 +112,8 @@ pub(crate) fn updates_and_removals_never_add_up_to_a_lost_quorum(cluster: &TestC
         cluster.apply(POLICY);
         let [scaled, restarted, failed] =
             ["scale", "restart", "chaos"].map(|race| add_databases(&fixture, race, ROUNDS, 3));
-        let shrunk = add_databases(&fixture, "shrink", ROUNDS, 5);
+        let [shrunk, shrunk_slowly] =
+            ["shrink", "slowly"].map(|race| add_databases(&fixture, race, ROUNDS, 5));
         cordon_every_node(cluster);
 
         let race = |calls: [Call; 2]| {
@@ -132,6 +133,7 @@ pub(crate) fn updates_and_removals_never_add_up_to_a_lost_quorum(cluster: &TestC
                 errors[0].is_empty() && errors[2].concat().contains("QuorumLost"),
                 "{errors:?}"
             );
+            shrink_step_by_step(cluster, &shrunk_slowly[round]);
         }
 
         // The StatefulSet controller has done all that it can by then.
@@ -139,9 +141,30 @@ pub(crate) fn updates_and_removals_never_add_up_to_a_lost_quorum(cluster: &TestC
         for namespace in scaled.iter().chain(&restarted) {
             assert_eq!(ready_members(cluster, namespace), 2, "{namespace}");
         }
-        for namespace in &shrunk {
+        for namespace in shrunk.iter().chain(&shrunk_slowly) {
             assert!((3..5).contains(&ready_members(cluster, namespace)), "{namespace}");
         }
+    });
+}
+
+/// Scales five members down, each time after the last pod has gone. They have no claims, so nothing is left of them.
+fn shrink_step_by_step(cluster: &TestCluster, namespace: &str) {
+    for size in [4, 3] {
+        until("the scale-down is admitted", || {
+            let errors = send_at_once(cluster, &[scale(namespace, size)]);
+            ensure(errors.is_empty(), errors.concat())
+        });
+        until("the pod is gone", || {
+            let pods = cluster.list(&format!("/api/v1/namespaces/{namespace}/pods"));
+            ensure(pods.len() == size, format!("{} pods", pods.len()))
+        });
+    }
+
+    // Until the cache shows that too, the request is denied for another reason.
+    until("the last scale-down is denied for the quorum", || {
+        let errors = send_at_once(cluster, &[scale(namespace, 2)]).concat();
+        assert!(errors.contains("firebreak.dev\" denied"), "{namespace}: {errors:?}");
+        ensure(errors.contains("QuorumLost"), errors)
     });
 }
 

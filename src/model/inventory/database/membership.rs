@@ -39,17 +39,16 @@ pub(super) fn apply(database: &mut Database, release: &DatabaseRelease<'_>, worl
         return;
     }
 
+    database.replication.is_scaled_down_without_trace = workloads
+        .iter()
+        .any(|workload| workload.claims.is_empty() || workload.deletes_scaled_claims);
+
     let mut former: Vec<String> =
         workloads.iter().flat_map(|workload| beyond_replicas(workload, world)).collect();
     former.retain(|name| release.members().all(|member| member.pod.name != *name));
-    let with_former = Quorum::Majority(votes.saturating_add(to_u32(former.len())));
 
-    // A database that works although it could not with its former members has had them removed.
     let working = release.members().filter(|member| member.pod.healthy).count();
-    if to_u32(working) >= with_former.needs() {
-        database.quorum = with_former;
-        database.replication.former_members = former;
-    }
+    database.count_former_members(votes.saturating_add(to_u32(former.len())), &former, working);
 }
 
 /// Returns the first ordinal above those that a StatefulSet asks for.
@@ -81,6 +80,29 @@ impl Database {
         (engine.member_removal().is_some() || self.profile.is_some()) && !engine.leaves_quorum()
     }
 
+    /// Raises the quorum to that of all `votes`, which include those of the `former` members.
+    fn count_former_members(&mut self, votes: u32, former: &[String], working: usize) {
+        let Quorum::Majority(known_votes) = self.quorum else { return };
+
+        // A database that works although it could not with its former members has had them removed.
+        if to_u32(working) < Quorum::Majority(votes).needs() {
+            return;
+        }
+
+        self.quorum = Quorum::Majority(votes.max(known_votes));
+        for name in former {
+            if !self.replication.former_members.contains(name) {
+                self.replication.former_members.push(name.clone());
+            }
+        }
+    }
+
+    /// Returns the number of its votes, if nothing in the cluster would show those that a scale-down takes.
+    pub(crate) fn votes_that_leave_no_trace(&self) -> Option<u32> {
+        let Quorum::Majority(votes) = self.quorum else { return None };
+        self.replication.is_scaled_down_without_trace.then_some(votes)
+    }
+
     fn start_rollout(&mut self) {
         self.replication.is_rolling_out = true;
         self.operation.get_or_insert_with(|| ROLLING_OUT.to_owned());
@@ -97,6 +119,34 @@ impl Inventory {
         if let Some(database) = group.and_then(|group| group.database.as_mut()) {
             database.replication.reserved.push(pod);
         }
+    }
+
+    /// Counts the `votes` that a database had before a scale-down took these `members`.
+    pub(crate) fn mark_scaled_down(&mut self, id: GroupId, votes: u32, members: &[String]) {
+        let group = self.group(id);
+        let Some(database) = &group.database else { return };
+
+        // A reserved member still shows that the database works.
+        let works = |member: &&PodId| {
+            self.pod(**member).healthy || database.replication.reserved.contains(member)
+        };
+        let working = group.members.iter().filter(works).count();
+        let mut former = members.to_vec();
+        former.retain(|name| self.find_pod(&group.namespace, name).is_none());
+
+        let group = self.contents_of_mut(id).groups.get_mut(id.position());
+        if let Some(database) = group.and_then(|group| group.database.as_mut()) {
+            database.count_former_members(votes, &former, working);
+        }
+    }
+
+    /// Whether a database has fewer than this many votes that stay, as far as its objects show.
+    pub(crate) fn has_fewer_votes(&self, id: GroupId, votes: u32) -> bool {
+        let Some(database) = &self.group(id).database else { return false };
+        let leaving = to_u32(database.replication.leaving.len());
+        database
+            .votes_that_leave_no_trace()
+            .is_some_and(|present| present.saturating_sub(leaving) < votes)
     }
 
     /// Counts a database as being rolled out, before its workload shows that.

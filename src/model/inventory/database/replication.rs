@@ -60,8 +60,10 @@ pub(crate) struct Replication {
     pub(crate) stuck: Vec<PodId>,
     /// Members that are Ready, and say themselves that they do not work, each with a clause on why. They count as down.
     pub(crate) reported_faults: Vec<(PodId, String)>,
-    /// Names of the members of earlier scale-downs that count for the quorum, because their claims are left.
+    /// Names of the members of earlier scale-downs that count for the quorum.
     pub(crate) former_members: Vec<String>,
+    /// Whether a member that is scaled away keeps its vote, and leaves no claim by which to count it.
+    pub(crate) is_scaled_down_without_trace: bool,
     /// Members beyond the size of their StatefulSet, which stops them one after another.
     pub(crate) leaving: Vec<PodId>,
     /// Whether its operator says that it is changing the primary, while only the old one has the role.

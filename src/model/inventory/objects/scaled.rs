@@ -1,10 +1,13 @@
 //! Determines which pods are affected when workloads are scaled.
 
+use std::ops::Range;
+
+use crate::base::object::{Object, ObjectRef};
 use crate::chaos::{Namespaces, Scaling};
-use crate::model::inventory::Pod;
 use crate::model::inventory::cache::intern::{Labels, SharedStr};
 use crate::model::inventory::cache::kinds::{DEPLOYMENT, Kind, STATEFUL_SET};
 use crate::model::inventory::cache::world::World;
+use crate::model::inventory::{Inventory, Pod};
 
 /// The kinds that can be scaled.
 const KINDS: [Kind; 2] = [DEPLOYMENT, STATEFUL_SET];
@@ -34,6 +37,30 @@ pub(in crate::model::inventory) fn scalable(world: &World<'_>) -> Vec<Scalable> 
         })
     };
     KINDS.into_iter().flat_map(of_kind).collect()
+}
+
+impl Inventory {
+    /// Returns the ordinals that a StatefulSet asks for. Its pods cannot show them, because any pod may be missing.
+    pub(crate) fn ordinals_of(&self, namespace: &str, name: &str) -> Option<Range<u32>> {
+        let all = &self.contents_in(namespace).scalable;
+        let wanted = (STATEFUL_SET.name(), namespace, name);
+        let position = all.binary_search_by(|workload| {
+            (workload.kind, workload.namespace.as_str(), workload.name.as_str()).cmp(&wanted)
+        });
+
+        let workload = all.get(position.ok()?)?;
+        Some(workload.first_ordinal..workload.first_ordinal.saturating_add(workload.replicas))
+    }
+
+    /// Returns the first ordinal of the StatefulSet that a Scale belongs to, which the Scale lacks. Any other
+    /// object has its own, which defaults to zero.
+    pub(crate) fn first_ordinal_of_scale(&self, object: &Object) -> u32 {
+        let ObjectRef { kind, namespace, name, .. } = object.reference();
+        if kind != "Scale" {
+            return 0;
+        }
+        self.ordinals_of(namespace, name).map_or(0, |ordinals| ordinals.start)
+    }
 }
 
 impl Scalable {

@@ -195,6 +195,9 @@ fn scale_to_zero_is_denied_if_it_deletes_the_claims() {
         .collect();
     assert_eq!(reasons, [("QuorumLost".to_owned(), firebreak::guard::policy::Enforcement::Warn)]);
     assert_allowed(&scale(&world, json!({"replicas": 2})));
+    // Without the first pod, the claims of all members that run would go.
+    let without_first = world.clone().without("Pod", "db-0");
+    assert_denied(&scale(&without_first, json!({"replicas": 1})), "confirm-deletion");
     assert_allowed(&scale(&plain("etcd", 3, &json!({})), json!({})));
     for spec in [json!({"replicas": 0}), json!({"ordinals": {"start": 3}})] {
         assert_denied(&world.update("StatefulSet", "db", &json!({"spec": spec})), "all data");

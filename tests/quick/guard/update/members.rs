@@ -3,7 +3,7 @@
 use firebreak::guard::judge::{Decision, Verdict};
 use serde_json::{Value, json};
 
-use super::{assert_silent, assert_warned, container, down, pod_spec, stateful_set};
+use super::{assert_silent, assert_warned, container, down, pod_spec, scale, stateful_set};
 use crate::guard::deletion::world::{assert_denied, in_shop, policy, request};
 use crate::support::objects::merged;
 use crate::support::world::World;
@@ -119,4 +119,28 @@ fn primary_leaves_a_node_that_is_being_drained() {
     let world =
         patroni(&json!({"unschedulable": true})).without("BlastRadiusPolicy", "").and(strict);
     assert_denied(&evict_primary(&world), "switch over");
+}
+
+#[test]
+fn scale_takes_the_highest_ordinals_although_the_first_pod_is_missing() {
+    let scale_down = |world: &World| world.judge(&scale(&world.get("StatefulSet", "db"), 3, 2));
+
+    assert_silent(&scale_down(&etcd(3, &parallel())));
+    assert_denied(&scale_down(&etcd(3, &parallel()).without("Pod", "db-0")), "1 of the 2 members");
+
+    // Here db-1 and db-2 are the members that stay.
+    let from_one =
+        etcd(4, &json!({"replicas": 3, "ordinals": {"start": 1}})).without("Pod", "db-0");
+    assert_silent(&scale_down(&from_one));
+    assert_denied(&scale_down(&from_one.without("Pod", "db-1")), "1 of the 2 members");
+}
+
+#[test]
+fn autoscaler_is_judged_by_the_size_of_its_target_although_a_pod_is_missing() {
+    let target = json!({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db"});
+    let spec = json!({"spec": {"scaleTargetRef": target, "minReplicas": 2, "maxReplicas": 3}});
+    let autoscaler = in_shop("autoscaling/v2", "HorizontalPodAutoscaler", "db", &spec);
+
+    let world = etcd(3, &parallel()).without("Pod", "db-0");
+    assert_denied(&world.judge(&request("CREATE", &Value::Null, &autoscaler)), "scale to 2");
 }

@@ -43,6 +43,14 @@ impl Action {
     }
 }
 
+/// What a member that is scaled away leaves behind.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Claims {
+    Kept,
+    DeletedWhenScaled,
+    None,
+}
+
 #[derive(Debug, Clone, Copy)]
 struct Pod {
     created: usize,
@@ -56,6 +64,9 @@ pub(super) struct Cluster {
     voters: usize,
     replicas: usize,
     is_parallel: bool,
+    pub(super) claims: Claims,
+    /// Whether a PodDisruptionBudget forbids the eviction of the first member, as an operator's does for a primary.
+    pub(super) holds_first_member: bool,
     revision: usize,
     pods: BTreeMap<usize, Pod>,
     /// The second in which each partition began, and the member that it cuts off.
@@ -71,6 +82,8 @@ impl Cluster {
             voters,
             replicas: voters,
             is_parallel,
+            claims: Claims::Kept,
+            holds_first_member: false,
             revision: 0,
             pods,
             partitions: Vec::new(),
@@ -151,8 +164,14 @@ impl Cluster {
         let policy = if self.is_parallel { "Parallel" } else { "OrderedReady" };
         let template = json!({"metadata": {"labels": labels(), "annotations": {"restart": revision.to_string()}},
             "spec": {"containers": [container("1")]}});
-        let spec = json!({"replicas": replicas, "podManagementPolicy": policy, "selector": {"matchLabels": labels()},
-            "template": template, "volumeClaimTemplates": [{"metadata": {"name": "data"}}]});
+        let mut spec = json!({"replicas": replicas, "podManagementPolicy": policy, "selector": {"matchLabels": labels()},
+            "template": template});
+        if self.claims != Claims::None {
+            spec["volumeClaimTemplates"] = json!([{"metadata": {"name": "data"}}]);
+        }
+        if self.claims == Claims::DeletedWhenScaled {
+            spec["persistentVolumeClaimRetentionPolicy"] = json!({"whenScaled": "Delete"});
+        }
 
         let revisions = || self.pods.values().map(|pod| pod.revision);
         let status = json!({
@@ -162,14 +181,23 @@ impl Cluster {
             "currentRevision": revisions().min().unwrap_or_default().to_string(),
             "updateRevision": self.revision.to_string(),
         });
-        resource("apps/v1", "StatefulSet", "kv/etcd", &json!({"spec": spec, "status": status}))
+        // Without a claim, a workload is a database only if it says so.
+        let metadata = json!({"annotations": {"firebreak.dev/database": "etcd"}});
+        let mut fields = json!({"spec": spec, "status": status});
+        if self.claims == Claims::None {
+            fields["metadata"] = metadata;
+        }
+        resource("apps/v1", "StatefulSet", "kv/etcd", &fields)
     }
 
     fn pod(&self, ordinal: usize, patch_release: &str) -> Option<Value> {
         let name = format!("etcd-{ordinal}");
         let ready = if self.is_ready(ordinal) { "True" } else { "False" };
-        let volume =
-            json!({"name": "data", "persistentVolumeClaim": {"claimName": format!("data-{name}")}});
+        let volume = if self.claims == Claims::None {
+            json!({"name": "data", "emptyDir": {}})
+        } else {
+            json!({"name": "data", "persistentVolumeClaim": {"claimName": format!("data-{name}")}})
+        };
 
         let mut pod = resource(
             "v1",
@@ -181,6 +209,7 @@ impl Cluster {
                 "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}]},
             }),
         );
+        pod["metadata"]["labels"]["statefulset.kubernetes.io/pod-name"] = json!(name);
         pod["metadata"]["ownerReferences"] = stateful_set_owner("etcd");
         Some(pod)
     }
@@ -188,14 +217,24 @@ impl Cluster {
     pub(super) fn world(&self) -> World {
         let mut objects = vec![self.stateful_set(self.replicas, self.revision)];
         for ordinal in 0..self.voters {
-            let name = format!("kv/data-etcd-{ordinal}");
-            objects.push(resource(
-                "v1",
-                "PersistentVolumeClaim",
-                &name,
-                &json!({"status": {"phase": "Bound"}}),
-            ));
+            let has_claim = match self.claims {
+                Claims::Kept => true,
+                Claims::DeletedWhenScaled => {
+                    ordinal < self.replicas || self.pods.contains_key(&ordinal)
+                }
+                Claims::None => false,
+            };
+            if has_claim {
+                let name = format!("kv/data-etcd-{ordinal}");
+                let bound = json!({"status": {"phase": "Bound"}});
+                objects.push(resource("v1", "PersistentVolumeClaim", &name, &bound));
+            }
             objects.extend(self.pod(ordinal, "1"));
+        }
+        if self.holds_first_member {
+            let selector = json!({"matchLabels": {"statefulset.kubernetes.io/pod-name": "etcd-0"}});
+            let fields = json!({"spec": {"minAvailable": 1, "selector": selector}});
+            objects.push(resource("policy/v1", "PodDisruptionBudget", "kv/first", &fields));
         }
         objects.extend(self.partitions.iter().map(|(start, ordinal)| partition(*start, *ordinal)));
         World::new(objects)
@@ -226,6 +265,18 @@ impl Cluster {
             Action::Partition(ordinal) => create(partition(self.second, ordinal)),
             // A scale to zero is meant as a stop.
             Action::ScaleDown if self.replicas == 1 => return None,
+            // `kubectl scale` sends less than an apply does.
+            Action::ScaleDown if self.second.is_multiple_of(2) => {
+                let scale = |replicas: usize| {
+                    let fields = json!({"spec": {"replicas": replicas}, "status": {"replicas": self.pods.len()}});
+                    resource("autoscaling/v1", "Scale", "kv/etcd", &fields)
+                };
+                Request {
+                    target: object(present).reference().clone(),
+                    subresource: "scale".to_owned(),
+                    ..update(scale(self.replicas), scale(self.replicas - 1))
+                }
+            }
             Action::ScaleDown => {
                 update(present, self.stateful_set(self.replicas - 1, self.revision))
             }

@@ -19,7 +19,7 @@ use super::reservations::MemoryStore;
 use crate::support::objects::blast_radius_policy;
 use crate::support::seeds::{cases, seeds};
 use crate::support::world::World;
-use cluster::{Action, Cluster, time_of};
+use cluster::{Action, Claims, Cluster, time_of};
 
 /// The most seconds by which a cache is behind.
 const MAX_LAG: usize = 6;
@@ -44,6 +44,17 @@ impl Simulation {
     fn new(seed: u64) -> Self {
         let mut rng = fastrand::Rng::with_seed(seed);
         let cluster = Cluster::new(rng.choice([3, 5]).unwrap(), rng.bool());
+        Self::of(cluster, rng, seed)
+    }
+
+    /// Returns that of a seed, whose members leave no claims.
+    fn without_kept_claims(seed: u64) -> Self {
+        let Self { mut cluster, mut rng, .. } = Self::new(seed);
+        cluster.claims = rng.choice([Claims::DeletedWhenScaled, Claims::None]).unwrap();
+        Self::of(cluster, rng, seed)
+    }
+
+    fn of(cluster: Cluster, rng: fastrand::Rng, seed: u64) -> Self {
         let store = Arc::new(MemoryStore::default());
         let replicas = [(); 2].map(|()| Ledgers::new(store.clone()));
 
@@ -184,10 +195,44 @@ async fn retry_evictions(simulation: &mut Simulation, waiting: &mut Vec<usize>) 
 
 #[tokio::test(start_paused = true)]
 async fn no_admitted_sequence_takes_the_quorum() {
+    assert_random_requests_keep_the_quorum(Simulation::new).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_admitted_sequence_takes_the_quorum_of_members_that_leave_no_claims() {
+    assert_random_requests_keep_the_quorum(Simulation::without_kept_claims).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn members_that_left_no_claims_count_after_their_pods_are_gone() {
+    for claims in [Claims::DeletedWhenScaled, Claims::None] {
+        let mut cluster = Cluster::new(5, true);
+        cluster.claims = claims;
+        let mut simulation = Simulation::of(cluster, fastrand::Rng::with_seed(1), 1);
+
+        for _ in 0..2 {
+            let verdict = simulation.ask(Action::ScaleDown).await.unwrap();
+            assert_eq!(verdict.decision, Decision::Allow, "{claims:?}");
+            simulation.cluster.carry_out(Action::ScaleDown);
+
+            // This is longer than any removal is reserved.
+            for _ in 0..120 {
+                simulation.step().await;
+            }
+        }
+
+        for action in [Action::ScaleDown, Action::Evict(0), Action::Restart] {
+            let verdict = simulation.ask(action).await.unwrap();
+            assert!(!is_called_safe(&verdict), "{claims:?}: {action:?}");
+        }
+    }
+}
+
+async fn assert_random_requests_keep_the_quorum(simulation_of: fn(u64) -> Simulation) {
     let mut admitted = BTreeMap::<&str, usize>::new();
 
     for seed in seeds((cases() / 5).clamp(40, 2_000)) {
-        let mut simulation = Simulation::new(seed);
+        let mut simulation = simulation_of(seed);
         for _ in 0..90 {
             // Requests come in bursts, between which the database can recover.
             let burst = if simulation.rng.u8(..8) == 0 { 3 } else { 0 };
@@ -237,5 +282,36 @@ async fn every_drain_of_a_healthy_database_ends() {
             }
         }
         assert!(waiting.is_empty(), "{}", simulation.log.join("\n"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn eviction_that_a_budget_refuses_does_not_starve_the_others() {
+    for seed in seeds(10) {
+        let mut cluster = Cluster::new(3, true);
+        cluster.holds_first_member = true;
+        let mut simulation = Simulation::of(cluster, fastrand::Rng::with_seed(seed), seed);
+        let mut waiting = vec![1, 2];
+
+        for _ in 0..40 {
+            // The drain always asks for the held member first.
+            simulation.ask(Action::Evict(0)).await;
+            retry_evictions(&mut simulation, &mut waiting).await;
+
+            for _ in 0..5 {
+                simulation.step().await;
+                simulation.assert_quorum();
+            }
+            release_refused_eviction(&simulation, "etcd-0").await;
+        }
+        assert!(waiting.is_empty(), "{}", simulation.log.join("\n"));
+    }
+}
+
+/// Does what the leader does once it has found that the pod is still there.
+async fn release_refused_eviction(simulation: &Simulation, pod: &str) {
+    for (name, mut stored) in simulation.store.all().await.unwrap() {
+        stored.ledger.reservations.retain(|reservation| reservation.holder().name != pod);
+        simulation.store.write(&name, &stored).await.unwrap();
     }
 }
