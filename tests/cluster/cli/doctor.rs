@@ -64,7 +64,8 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
     expect(&flags, 1, &[("Stops", "Problem"), ("Webhook", "Ok")]);
 
     cluster.kubectl(&[&["delete"], &policy[..]].concat()).succeeds();
-    expect(&flags, 1, &[("Policies", "Problem"), ("Stops", "Warning")]);
+    // The stored baseline protects nothing here, and still aborts chaos on a breach.
+    expect(&flags, 1, &[("Databases", "Warning"), ("Stops", "Problem")]);
 
     guarded.guards.all.clear();
     expect(&flags, 1, &[("Webhook", "Problem"), ("Deletions", "Problem")]);
@@ -91,6 +92,10 @@ fn check_unconfined(cluster: &TestCluster, flags: &[&str]) {
     let binding = "validatingadmissionpolicybinding/firebreak-confinement";
     cluster.kubectl(&["delete", binding]).succeeds();
     expect(flags, 1, &[("Confinement", "Problem")]);
+
+    let manifest = concat!(env!("CARGO_MANIFEST_DIR"), "/manifests/confinement.yaml");
+    cluster.kubectl(&["apply", "--server-side", "--force-conflicts", "-f", manifest]).succeeds();
+    expect(flags, 0, &[("Confinement", "Ok")]);
 }
 
 /// Returns the configurations that guard pods and data, with the address and CA of the registered one.
