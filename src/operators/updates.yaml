@@ -171,8 +171,11 @@
   unchecked: [spec.galera|replication.enabled, spec.galera|replication.primary.podIndex, spec.galera.recovery.forceClusterBootstrapInPod]
   rules:
     - fields: [spec.galera|replication.enabled]
+      # The operator does turn a replicated database into a standalone one, by keeping the first member.
       when: >-
         ['galera', 'replication'].exists(mode, oldObject.spec[?mode].?enabled.orValue(false) && !object.spec[?mode].?enabled.orValue(false))
+        && (oldObject.spec.?galera.?enabled.orValue(false) || object.spec.?galera.?enabled.orValue(false)
+        || object.spec.?replicas.orValue(1) != 1 || oldObject.spec.?replication.?primary.?podIndex.orValue(0) != 0)
       effect: turns off Galera or the replication of members that run with it, which the operator cannot carry out
       safeWay: restore a backup into a new MariaDB that has the other topology
       reason: FixedFieldChanged
@@ -210,7 +213,7 @@
           !object.spec.?unsafeFlags.?pxcSize.orValue(false) && !(object.spec.?pxc.?size.orValue(3) in [3, 5])
           || !object.spec.?unsafeFlags.?proxySize.orValue(false) && ['haproxy', 'proxysql'].exists(proxy,
             object.spec[?proxy].?enabled.orValue(false) && object.spec[proxy].?size.orValue(2) < 2))
-      effect: asks for a size that the operator rejects, so it stops reconciling and fails every backup
+      effect: asks for a size that the operator rejects, so it stops reconciling and starts no backup
       safeWay: keep three or five members and at least two proxies, or set `pxcSize` or `proxySize` in spec.unsafeFlags
       reason: BackupsStopped
 

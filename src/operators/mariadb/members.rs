@@ -1,12 +1,14 @@
 //! mariadb-operator: a standalone server, a primary with replicas, or Galera.
 
-use std::collections::BTreeMap;
 use std::time::Duration;
 
 use serde_json::Value;
 
 use super::backups;
 use super::pods::expand;
+use super::replicas::{
+    SECONDS_BEHIND, has_relay_backlog, is_left_behind, is_replicating, left_behind, replica_status,
+};
 use crate::base::object::Object;
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::replication::{CommitWait, Replication, SoleWriter};
@@ -100,6 +102,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         replication: Replication {
             is_switching: condition(evidence.value(), "PrimarySwitched") == Some("False"),
             sole_writer: (topology == Topology::Galera).then_some(SoleWriter::Routed),
+            reported_faults: left_behind(evidence),
             ..commit_wait(evidence, topology).into()
         },
         lag: lag(evidence, topology, &writer),
@@ -251,7 +254,10 @@ fn standbys(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Vec
             let replica = replica_status(resource, pod);
             let lag = count(replica, SECONDS_BEHIND);
             let must_catch_up = max_lag != u32::MAX && has_relay_backlog(replica);
-            is_replicating(replica) && lag.is_some_and(|lag| lag <= max_lag) && !must_catch_up
+            is_replicating(replica)
+                && !is_left_behind(replica, resource)
+                && lag.is_some_and(|lag| lag <= max_lag)
+                && !must_catch_up
         }
         Topology::Replication | Topology::Galera | Topology::Standalone | Topology::Unknown => true,
     };
@@ -260,36 +266,8 @@ fn standbys(evidence: &Evidence<'_>, topology: Topology, writer: &Writer) -> Vec
     standbys
 }
 
-/// Whether a replica lags, and has received transactions that it has not applied.
-fn has_relay_backlog(replica: &Value) -> bool {
-    let sequences = |pointer| -> BTreeMap<&str, u64> {
-        let positions = text(replica, pointer).split(',').filter_map(|position| {
-            let (domain, rest) = position.trim().split_once('-')?;
-            Some((domain, rest.split_once('-')?.1.parse().ok()?))
-        });
-        positions.collect()
-    };
-    let applied = sequences("/gtidCurrentPos");
-    let is_behind = |(domain, received): (&&str, &u64)| applied.get(domain) < Some(received);
-    count(replica, SECONDS_BEHIND) > Some(0) && sequences("/gtidIOPos").iter().any(is_behind)
-}
-
 fn is_primary(writer: &Writer, id: PodId) -> bool {
     matches!(writer, Writer::Known(primaries) if primaries.contains(&id))
-}
-
-const SECONDS_BEHIND: &str = "/secondsBehindMaster";
-
-/// Returns the replication status of a member, or null if there is none.
-fn replica_status<'e>(resource: &'e Value, pod: &Pod) -> &'e Value {
-    const ABSENT: &Value = &Value::Null;
-    let replicas = resource.pointer("/status/replication/replicas");
-    replicas.and_then(|it| it.get(pod.name.as_str())).unwrap_or(ABSENT)
-}
-
-/// Whether both the IO and the SQL thread of a replica are running.
-fn is_replicating(replica: &Value) -> bool {
-    is_true(replica, "/slaveIORunning") && is_true(replica, "/slaveSQLRunning")
 }
 
 /// Returns the highest replica lag. It is zero for a standalone server, and unknown if any replica

@@ -228,3 +228,23 @@ fn resource_that_takes_the_volume_away_is_denied() {
         );
     }
 }
+
+#[test]
+fn mariadb_may_become_standalone_only_on_its_first_member() {
+    let replicated = |primary: u32| {
+        let replication = json!({"enabled": true, "primary": {"podIndex": primary}});
+        let spec = json!({"replicas": 3, "galera": null, "replication": replication});
+        merged(example("mariadb"), &json!({"spec": spec}))
+    };
+    let update = |old: Value, spec: Value| {
+        let new = merged(old.clone(), &json!({"spec": spec}));
+        judge(&declared(std::slice::from_ref(&old)), &request("UPDATE", &old, &new))
+    };
+
+    let standalone = json!({"replicas": 1, "replication": {"enabled": false}});
+    assert_warned(&update(replicated(0), standalone.clone()), "one member");
+    assert_denied(&update(replicated(1), standalone), "FixedFieldChanged");
+
+    let galera = json!({"galera": {"enabled": true}, "replication": {"enabled": false}});
+    assert_denied(&update(replicated(0), galera), "FixedFieldChanged");
+}
