@@ -136,7 +136,7 @@ lint: ## check formatting, lints, licenses and duplicate dependencies (needs she
 	cargo fmt --all --check
 	rustfmt --check $(OPERATOR_ROOTS)
 	shellcheck --severity=warning $$(git grep --untracked -lE '^#!/(usr/bin/env bash|bin/sh)' -- ':!*.rs' ':!*.md')
-	shellcheck --severity=warning --shell=bash src/recover/dumps/*.sh
+	shellcheck --severity=warning --shell=bash src/recover/dumps/*.sh src/operators/*/*.sh
 	tests/e2e/python -m ruff format --check --quiet $(PYTHON_SOURCES)
 	tests/e2e/python -m ruff check --quiet $(PYTHON_SOURCES)
 	tests/e2e/python -m mypy

@@ -2442,6 +2442,20 @@ spec:
                 - availabilityPercent
                 - downtimeSeconds
                 type: object
+              defaultProbe:
+                description: |-
+                  Whether the run has added a probe that writes. It tries that if it may hit a primary, and its experiment has
+                  no SQL probe.
+                properties:
+                  enabled:
+                    description: Whether the run has the probe.
+                    type: boolean
+                  message:
+                    description: Why it has not.
+                    type: string
+                required:
+                - enabled
+                type: object
               endpoints:
                 additionalProperties:
                   type: string

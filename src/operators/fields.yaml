@@ -60,14 +60,15 @@
   errors: status:message
 
 - kinds: [acid.zalan.do/*]
-  names: clone:cluster cluster_name_label pod_role_label logical_backup_job_prefix teamId
+  names: databases:* clone:cluster cluster_name_label pod_role_label logical_backup_job_prefix teamId
+  keywords: users:*
   whole: cluster_labels logicalBackupSchedule
 
 - kinds: [mysql.oracle.com/*, firebreak.dev/BackupDefaults]
   names: s3:config ociObjectStorage:credentials azure:config status:output annotations:mysql.oracle.com/mysql-operator-version
 
 - kinds: [k8s.mariadb.com/*, firebreak.dev/BackupDefaults]
-  names: address currentPrimary primaryServer replicaToRecover onDemand lastScheduleOnDemand gtidCurrentPos gtidIOPos
+  names: spec:username address currentPrimary primaryServer replicaToRecover onDemand lastScheduleOnDemand gtidCurrentPos gtidIOPos
   keywords: roles:* maxRetention params:auto_failover
 
 - kinds: [velero.io/*]

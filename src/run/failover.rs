@@ -45,15 +45,18 @@ impl Shortfall {
         }
     }
 
-    pub(super) fn message(self) -> &'static str {
-        match self {
-            Self::SamePrimary => {
-                "no other member took over, so the run shows a restart and not a failover"
-            }
-            Self::WritesNotMeasured => {
-                "lost writes were not measured, so the run proves no failover; that needs an sql probe with mode: WriteThenRead in safety.probes"
-            }
+    pub(super) fn message(self, status: &ExperimentRunStatus) -> String {
+        if self == Self::SamePrimary {
+            return "no other member took over, so the run shows a restart and not a failover"
+                .to_owned();
         }
+
+        let mut message = "lost writes were not measured, so the run proves no failover; that needs an sql probe with mode: WriteThenRead in safety.probes".to_owned();
+        if let Some(cause) = status.default_probe.as_ref().and_then(|probe| probe.message.as_ref())
+        {
+            message = format!("{message}; the default probe was left out, because {cause}");
+        }
+        message
     }
 }
 

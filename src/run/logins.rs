@@ -70,8 +70,11 @@ fn fill_server(sql: &mut SqlSpec, database: &SubjectSpec, namespace: &str, names
         && sql.host.is_empty()
         && let Some(host) = other_proxy_host(database, namespace)
     {
+        // Certificates that name the Service do not have the name of a Service that does not exist.
+        if default.server_name != default.host {
+            sql.server_name = Some(default.server_name);
+        }
         sql.host = host;
-        sql.server_name = Some(default.server_name);
     }
     if matches!(default.login.ca, CaSource::Operator(_)) && !names.ca_secrets.is_empty() {
         sql.ca_secret = Some(names.ca_secrets.join(CA_SEPARATOR));
@@ -89,9 +92,12 @@ fn fill_login(sql: &mut SqlSpec, database: &SubjectSpec, namespace: &str, names:
     if let Some(name) = names.secret.as_ref().filter(|_| sql.credentials_secret.is_empty()) {
         sql.credentials_secret.clone_from(name);
         // The Secret has the keys of the operator's default one.
-        sql.username_key = login.username.is_none().then_some(login.username_key);
-        sql.username = login.username;
-        sql.password_key = Some(login.password_key);
+        let username = login.username.or_else(|| names.username.clone());
+        sql.username_key = username.is_none().then_some(login.username_key);
+        sql.username = username;
+        if sql.password_key.is_none() {
+            sql.password_key = Some(names.password_key.clone().unwrap_or(login.password_key));
+        }
     }
 }
 
@@ -238,6 +244,41 @@ mod tests {
             endpoint.login.secret,
             format!("{user}/{}", endpoint.login.password_key),
         ]
+    }
+
+    #[test]
+    fn zalando_probe_logs_in_as_an_owner_or_else_as_the_superuser() {
+        let zalando = |spec: Value| login("acid.zalan.do/v1", "postgresql", &spec);
+        let secret = |user: &str| format!("{user}.orders.credentials.postgresql.acid.zalan.do");
+
+        let databases = json!({"audit": "archive", "sales": "sales_app"});
+        let users = json!({"archive": ["NOLOGIN"], "sales_app": []});
+        assert_eq!(
+            zalando(json!({"databases": databases, "users": users})),
+            ["sales", &secret("sales-app"), "username/password"]
+        );
+        assert_eq!(
+            zalando(json!({"databases": databases})),
+            ["postgres", &secret("postgres"), "username/password"]
+        );
+    }
+
+    #[test]
+    fn mariadb_probe_logs_in_as_the_user_of_the_resource() {
+        let password = json!({"name": "logins", "key": "till"});
+        let mut spec =
+            json!({"username": "till", "database": "sales", "passwordSecretKeyRef": password});
+        assert_eq!(
+            login("k8s.mariadb.com/v1alpha1", "MariaDB", &spec),
+            ["sales", "logins", "till/till"]
+        );
+
+        let standalone = default_endpoint("k8s.mariadb.com/v1alpha1", "MariaDB", &spec);
+        assert_eq!([standalone.host, standalone.server_name], ["orders.shop.svc"; 2]);
+
+        spec["replication"] = json!({"enabled": true});
+        let replicated = default_endpoint("k8s.mariadb.com/v1alpha1", "MariaDB", &spec);
+        assert_eq!(replicated.host, "orders-primary.shop.svc");
     }
 
     #[test]

@@ -14,6 +14,7 @@ pub(crate) mod tolerance;
 pub mod replication;
 pub(crate) mod clients;
 pub(crate) mod sql_endpoint;
+pub(crate) mod default_probe;
 pub mod state;
 pub(crate) mod tick;
 

@@ -74,13 +74,7 @@ struct Defaults<'a> {
 
 impl<'a> Defaults<'a> {
     fn of(database: &'a SubjectSpec, namespace: &'a str) -> Option<Self> {
-        let (kind, group) = database.kind_and_group();
-        let operator = DatabaseOperator::all()
-            .find(|operator| {
-                operator.kind == kind && group.is_none_or(|group| group == operator.group)
-            })?
-            .sql
-            .as_ref()?;
+        let operator = operator_defaults(database)?;
         Some(Self {
             operator,
             engine: if operator.is_mysql { SqlEngine::MySQL } else { SqlEngine::PostgreSQL },
@@ -108,6 +102,15 @@ impl<'a> Defaults<'a> {
                 || full.strip_suffix(".svc") == Some(host)
         })
     }
+}
+
+/// Returns what firebreak knows about the logins of a database's operator.
+pub(super) fn operator_defaults(database: &SubjectSpec) -> Option<&'static SqlDefaults> {
+    let (kind, group) = database.kind_and_group();
+    let operator = DatabaseOperator::all().find(|operator| {
+        operator.kind == kind && group.is_none_or(|group| group == operator.group)
+    })?;
+    operator.sql.as_ref()
 }
 
 /// Returns the host of the proxy that a database's resource can enable in place of the default one.
@@ -167,7 +170,7 @@ fn or_default(value: &str, default: Option<String>) -> String {
 fn login(spec: &SqlSpec, host: &str, defaults: Option<&Defaults<'_>>) -> SqlLogin {
     let default_login = defaults.filter(|_| spec.credentials_secret.is_empty());
     let (username, username_key, password_key) = match default_login.map(|it| it.operator.login) {
-        None => (None, USERNAME_KEY, PASSWORD_KEY),
+        None | Some(DefaultLogin::NamedInResource) => (None, USERNAME_KEY, PASSWORD_KEY),
         Some(DefaultLogin::Application(key)) => (None, key, PASSWORD_KEY),
         Some(DefaultLogin::ReadOnly(user)) => {
             let user = spec.username.as_deref().unwrap_or(user);
@@ -185,7 +188,7 @@ fn login(spec: &SqlSpec, host: &str, defaults: Option<&Defaults<'_>>) -> SqlLogi
             CaSource::Operator(names.split(CA_SEPARATOR).map(str::to_owned).collect())
         }
         (Some(name), _) => CaSource::Named(name.clone()),
-        (None, Some(it)) if it.is_service(host) => {
+        (None, Some(it)) if it.is_service(host) && !it.operator.ca_secrets.is_empty() => {
             CaSource::Operator(it.operator.ca_secrets.iter().map(|name| it.expand(name)).collect())
         }
         (None, _) => CaSource::Credentials,

@@ -12,6 +12,16 @@ use crate::model::inventory::{
     names_kind,
 };
 
+/// Returns how an experiment in its own namespace names a database or a workload.
+pub(crate) fn subject_of(group: &Group) -> SubjectSpec {
+    SubjectSpec {
+        kind: format!("{}.{}", group.kind, group.api_group).trim_end_matches('.').to_owned(),
+        name: group.name.to_string(),
+        namespace: None,
+        unit: (!group.unit.is_empty()).then(|| group.unit.to_string()),
+    }
+}
+
 /// Finds the target of an experiment. `namespace` is the default for a target that names none.
 ///
 /// # Errors

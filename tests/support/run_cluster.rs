@@ -31,6 +31,8 @@ pub(crate) const POD: &str = "/api/v1/namespaces/db/pods/ledger-";
 
 /// The recorded author of the experiments.
 const AUTHOR: &str = "ann";
+/// A user who may do everything except read Secrets.
+pub(crate) const USER_WITHOUT_SECRETS: &str = "sam";
 /// The time at which [`clock`] starts.
 const START: &str = "2026-10-01T10:00:00Z";
 /// The kinds that are not part of the cluster view.
@@ -151,7 +153,7 @@ impl RunCluster {
         });
     }
 
-    /// Grants [`AUTHOR`] and GitOps controllers everything, and other users nothing.
+    /// Grants [`AUTHOR`] and GitOps controllers everything, and unknown users nothing.
     fn authorize_author(&self) {
         let failing = Arc::clone(&self.failing_reviews);
         self.hook(move |_, request| {
@@ -165,7 +167,10 @@ impl RunCluster {
 
             let mut review = request.body.clone();
             let user = review["spec"]["user"].as_str().unwrap();
-            let is_allowed = user == AUTHOR || user.ends_with(":kustomize-controller");
+            let is_for_secret = review["spec"]["resourceAttributes"]["resource"] == "secrets";
+            let is_allowed = user == AUTHOR
+                || user.ends_with(":kustomize-controller")
+                || (user == USER_WITHOUT_SECRETS && !is_for_secret);
             review["status"] = json!({"allowed": is_allowed});
             Action::Respond(Reply::ok(&review))
         });

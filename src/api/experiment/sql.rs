@@ -8,8 +8,8 @@ use serde::{Deserialize, Serialize};
 use super::probe::{SqlEngine, SqlProbeMode, SqlSpec, SqlTlsMode};
 
 /// A SQL statement that must succeed. Its login is also used to read the replication state of each
-/// member. For databases of the CloudNativePG, Crunchy and Percona operators, all fields have
-/// defaults. For others, `engine`, `host`, `database` and `credentialsSecret` are required.
+/// member. For databases of the CloudNativePG, Crunchy, Zalando, MariaDB and Percona operators, all
+/// fields have defaults. For others, `engine`, `host`, `database` and `credentialsSecret` are required.
 #[derive(Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(super) struct SqlFields {

@@ -59,6 +59,22 @@ pub enum RunOutcome {
     Error,
 }
 
+/// The state of the probe that a run adds to measure lost writes.
+#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+pub(crate) struct DefaultProbeStatus {
+    /// Whether the run has the probe.
+    pub(crate) enabled: bool,
+    /// Why it has not.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) message: Option<String>,
+}
+
+impl ExperimentRunStatus {
+    pub(crate) fn has_default_probe(&self) -> bool {
+        self.default_probe.as_ref().is_some_and(|probe| probe.enabled)
+    }
+}
+
 /// Observed state of a run.
 #[derive(Debug, Clone, PartialEq, Default, Serialize, Deserialize, JsonSchema)]
 #[serde(rename_all = "camelCase")]
@@ -105,6 +121,10 @@ pub struct ExperimentRunStatus {
     /// Time since which all pre-flight checks have passed continuously.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) good_since: Option<Rfc3339Time>,
+    /// Whether the run has added a probe that writes. It tries that if it may hit a primary, and its experiment has
+    /// no SQL probe.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) default_probe: Option<DefaultProbeStatus>,
     /// The backup that the run took, or the existing one that it accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) backup: Option<RunBackupStatus>,

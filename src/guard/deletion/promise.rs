@@ -55,6 +55,9 @@ impl DataLoss<'_> {
                 volume.claim
             ));
         }
+        if way.is_untested() {
+            return Some("firebreak has never run with this system".to_owned());
+        }
         Some(match &way.start {
             Start::Undecided(None) => "it is not known which member is the primary".to_owned(),
             Start::Undecided(Some(primary)) => {

@@ -116,7 +116,8 @@ impl<'a> Assessment<'a> {
         missing.retain(|need| loss > Loss::Resource || need.goes_with_resource);
         let rule = layout.start_rule(&members);
         let primary = layout.last_primary(&members, primary);
-        Some(Remnants { rule, members, primary, chosen: None, missing }.plan())
+        let is_tested = layout.is_tested();
+        Some(Remnants { rule, members, primary, chosen: None, missing, is_tested }.plan())
     }
 
     /// Whether a volume is on a node that is gone.

@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::api::history::database_record::DatabaseRecord;
 use crate::api::profile::ProfileStartRule;
 use crate::base::object::Object;
-use crate::model::inventory::{EngineFacts, Need, Purpose, shipped_profiles};
+use crate::model::inventory::{EngineFacts, Need, Purpose, TestedSystem, shipped_profiles};
 use crate::operators::{DatabaseOperator, StartRule};
 
 /// What decides the rule by which a database starts.
@@ -34,6 +34,8 @@ pub(crate) struct Remnants<'r> {
     /// The member that the user wants to start from.
     pub(crate) chosen: Option<&'r str>,
     pub(crate) missing: BTreeSet<Need>,
+    /// Whether its system has ever run in firebreak's tests.
+    pub(crate) is_tested: bool,
 }
 
 /// What is known of the member that was the primary at the end.
@@ -58,6 +60,7 @@ pub(crate) struct WayBack {
     /// Whether the members that start have all that the database had.
     has_newest_data: bool,
     may_miss_failover: bool,
+    is_tested: bool,
 }
 
 /// Which members start on their old volumes.
@@ -110,6 +113,14 @@ impl<'l> Layout<'l> {
             is_operated: record.operated_by.is_some(),
             profile_rule: record.start_rule,
             primary: record.primary.as_deref(),
+        }
+    }
+
+    /// Whether its system has ever run in firebreak's tests.
+    pub(crate) fn is_tested(self) -> bool {
+        match self.operator {
+            Some((operator, _)) => TestedSystem::of_operator(operator).has_run(),
+            None => !self.is_operated && TestedSystem::of_engine(self.engine).has_run(),
         }
     }
 
@@ -199,6 +210,7 @@ impl Remnants<'_> {
             new_logins,
             has_newest_data: has_newest_data && self.rule.is_some(),
             may_miss_failover: matches!(self.primary, LastPrimary::Likely(_)),
+            is_tested: self.is_tested,
         }
     }
 
@@ -264,7 +276,12 @@ impl WayBack {
 
     /// Whether the database has every write once the missing objects exist again.
     pub(crate) fn has_every_write(&self) -> bool {
-        self.has_newest_data
+        self.has_newest_data && self.is_tested
+    }
+
+    /// Whether it should have every write, but only by what firebreak has read about its system.
+    pub(crate) fn is_untested(&self) -> bool {
+        self.has_newest_data && !self.is_tested
     }
 
     /// Whether it starts from the last known primary, although another member may have taken over since.
@@ -274,6 +291,6 @@ impl WayBack {
 
     /// Whether firebreak may say without a condition that `undelete` brings the database back.
     pub(crate) fn is_promised(&self) -> bool {
-        self.has_newest_data && self.missing.is_empty()
+        self.has_every_write() && self.missing.is_empty()
     }
 }

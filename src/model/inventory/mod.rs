@@ -59,6 +59,7 @@ pub(crate) use data::owner_kinds::{owner_kinds, usual_plural};
 pub(crate) use data::storage::CEPH_MONITORS;
 pub(crate) use data::volume::{ClaimState, DataVolume};
 pub use database::families;
+pub(crate) use database::tested::{TestLevel, TestedSystem};
 pub use database::typed_fields;
 pub(crate) use database::{CommitWait, SYNCHRONOUS, SoleWriter};
 pub(crate) use database::{EngineFacts, Sources, basename, by_image, chart_engine, default_ports};

@@ -10,6 +10,18 @@ use super::{ArchiveSetting, Restart};
 use crate::base::object::Object;
 use crate::model::inventory::{Group, Kind, World};
 
+/// The dumps of a whole PostgreSQL server that an operator's CronJob uploads to S3.
+pub(crate) struct OperatorDump {
+    /// The bucket and the path, with a slash at the end.
+    pub(crate) directory: String,
+    /// Empty for AWS.
+    pub(crate) endpoint: String,
+    pub(crate) region: String,
+    /// Starts an empty server in the members' image, with `POSTGRES_DB` and `POSTGRES_PASSWORD` as the official image does.
+    pub(crate) server_script: &'static str,
+    pub(crate) server_variables: Vec<Value>,
+}
+
 /// What an operator deletes, and when.
 pub(crate) struct DataFacts {
     pub(crate) claims: ClaimDeletion,
@@ -32,6 +44,8 @@ pub(crate) struct DataFacts {
     pub(crate) keeps_claims: fn(&World<'_>) -> bool,
     /// Adds to the stored copy of a CronJob what its pod spec says about the operator's backups.
     pub(crate) note_cron_job: fn(&Object, &mut Value),
+    /// Says how to restore the dumps that a container of a CronJob takes of the database with this name.
+    pub(crate) dump_of: fn(&Value, &str) -> Option<OperatorDump>,
     /// Annotations whose change starts a restore over the live database.
     pub(crate) restore_annotations: &'static [&'static str],
     /// Whether the update from one resource to another starts such a restore.
@@ -80,6 +94,7 @@ impl DataFacts {
         may_lack_owner_references: false,
         keeps_claims: |_| false,
         note_cron_job: |_, _| {},
+        dump_of: |_, _| None,
         restore_annotations: &[],
         restores_in_place: |_, _| false,
         requested_restore: |_| None,

@@ -22,8 +22,8 @@ use crate::recover::Drill;
 pub(crate) use archive::{ArchiveLocation, ArchiveSetting};
 pub(crate) use backups::{BackupPlugin, BackupResource, Completion, ManualBackup};
 pub(crate) use data::{
-    ClaimDeletion, DataFacts, InstanceSets, LogicalDatabase, RequestedRestore, RestoreEnd,
-    RestoreOrigin, RestoreResource,
+    ClaimDeletion, DataFacts, InstanceSets, LogicalDatabase, OperatorDump, RequestedRestore,
+    RestoreEnd, RestoreOrigin, RestoreResource,
 };
 pub(super) use kinds::kinds;
 pub(crate) use kinds::{OperatorKind, OtherResource};

@@ -30,6 +30,11 @@ pub(crate) struct SqlDefaults {
 pub(crate) struct LoginNames {
     pub(crate) database: Option<String>,
     pub(crate) secret: Option<String>,
+    /// The user, if its Secret holds only a password.
+    pub(crate) username: Option<String>,
+    pub(crate) password_key: Option<String>,
+    /// Whether its servers accept no TLS.
+    pub(crate) lacks_tls: bool,
     /// Whether clients connect to `other_service`.
     pub(crate) has_other_proxy: bool,
     /// The Secrets in place of `ca_secrets`, if the resource names any.
@@ -54,6 +59,8 @@ pub(in crate::operators) fn name_in(value: &Value) -> Option<String> {
 pub(crate) enum DefaultLogin {
     /// The application's user, whose name is under this key.
     Application(&'static str),
+    /// The application's user, which exists only if the resource names it.
+    NamedInResource,
     /// This read-only user, whose name is also the key of its password.
     ReadOnly(&'static str),
 }

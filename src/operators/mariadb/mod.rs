@@ -1,6 +1,8 @@
 //! mariadb-operator.
 
 mod defaults;
+mod login;
+mod replicas;
 mod members;
 mod resources;
 mod restart;
@@ -97,6 +99,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     resource_chart: Some(("mariadb-cluster", "mariadb")),
     service_accounts: &["mariadb-operator", "mariadb-operator-controller-manager"],
     kinds: KINDS,
+    sql: Some(login::SQL),
     dialect: Some(defaults::DIALECT),
     pods: PodHints {
         assumed: pods::proxies,

@@ -76,10 +76,10 @@ fn login_names(cluster: &Value) -> LoginNames {
         }));
     }
     LoginNames {
-        database: None,
         secret: name_in(&spec["secretsName"]),
         has_other_proxy: spec["proxysql"]["enabled"] == true,
         ca_secrets,
+        ..LoginNames::default()
     }
 }
 

@@ -6,6 +6,7 @@ use crate::base::address::without_credentials;
 use crate::base::object::Object;
 use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::{BackupStore, RestorePoint};
+use crate::operators::OperatorDump;
 
 /// Field of a stored CronJob, whose environment is not stored.
 const NOTE: &str = "firebreakStore";
@@ -71,4 +72,24 @@ pub(super) fn locate(dump: &mut RestorePoint, cron_job: &Object) {
         "" => BackupStore::External,
         endpoint => BackupStore::Server(endpoint.to_owned()),
     };
+}
+
+/// Says how to restore what the container of such a CronJob uploads, if that goes to S3.
+pub(super) fn dump_of(container: &Value, database: &str) -> Option<OperatorDump> {
+    if variable(container, "SCOPE")? != database {
+        return None;
+    }
+
+    let store = store_of(container)?;
+    let directory = text(&store, "/path").strip_prefix("s3://")?;
+
+    Some(OperatorDump {
+        directory: directory.to_owned(),
+        endpoint: text(&store, "/endpoint").to_owned(),
+        region: variable(container, "LOGICAL_BACKUP_S3_REGION")?.to_owned(),
+        server_script: include_str!("serve-dump.sh"),
+        server_variables: vec![
+            json!({"name": "PG_VERSION", "value": variable(container, "PG_VERSION")?}),
+        ],
+    })
 }

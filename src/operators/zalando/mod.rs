@@ -11,6 +11,7 @@ use crate::model::inventory::{GroupId, Inventory, Pod, one_of};
 
 mod defaults;
 mod dumps;
+mod login;
 mod members;
 mod restart;
 
@@ -34,6 +35,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),
     pods: PodHints { proxy_selector: Some(pooler_labels), database_of_secret, ..PodHints::NONE },
+    sql: Some(login::SQL),
     needs_api_server: true,
     data: DataFacts {
         claims: ClaimDeletion::ByOperator,
@@ -42,6 +44,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         may_lack_owner_references: true,
         keeps_claims: members::keeps_claims,
         note_cron_job: dumps::note_store,
+        dump_of: dumps::dump_of,
         restart: restart::RESTART,
         ..DataFacts::NONE
     },

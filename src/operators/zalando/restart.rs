@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::login::secret_name;
 use crate::base::object::Object;
 use crate::model::inventory::{Need, Purpose};
 use crate::operators::typed::{Typed, typed};
@@ -47,10 +48,7 @@ pub(super) const RESTART: Restart = Restart {
 /// default names.
 fn secrets(resource: &Object) -> Vec<Need> {
     let name = &resource.reference().name;
-    let secret = |user: &str, purpose| {
-        let user = user.replace('_', "-");
-        Need::secret(format!("{user}.{name}.credentials.postgresql.acid.zalan.do"), purpose, true)
-    };
+    let secret = |user: &str, purpose| Need::secret(secret_name(user, name), purpose, true);
 
     let of_system = SYSTEM_USERS.iter().map(|user| secret(user, Purpose::Passwords));
     let clients = clients(&Cluster::of(resource.value()));

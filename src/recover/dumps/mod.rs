@@ -12,8 +12,9 @@ use crate::api::experiment::restore::{AssertionSpec, RestoreSpec};
 use crate::base::object::Object;
 use crate::model::assessment::{Assessment, DEFAULT_BACKUP_MAX_AGE};
 use crate::model::inventory::{Group, Inventory, basename};
-use crate::operators::DatabaseOperator;
-use download::Download;
+use crate::operators::{DatabaseOperator, OperatorDump};
+pub(crate) use download::move_keys_to_secret;
+use download::{Download, containers_of};
 
 /// The database of the copy into which a dump of one database is loaded. Such a dump does not have its name.
 pub(crate) const RESTORED_DATABASE: &str = "restored";
@@ -34,28 +35,27 @@ struct Server {
     tables: &'static str,
 }
 
-const SERVERS: [Server; 2] = [
-    Server {
-        images: &["mysql"],
-        login: ["MySQL", "root", "Encrypt"],
-        password_variable: "MYSQL_ROOT_PASSWORD",
-        database_variable: "MYSQL_DATABASE",
-        client_password_variable: "MYSQL_PWD",
-        port: 3306,
-        load: include_str!("load-mysql.sh"),
-        tables: MYSQL_TABLES,
-    },
-    Server {
-        images: &["postgres", "postgresql"],
-        login: ["PostgreSQL", "postgres", "Disable"],
-        password_variable: "POSTGRES_PASSWORD",
-        database_variable: "POSTGRES_DB",
-        client_password_variable: "PGPASSWORD",
-        port: 5432,
-        load: include_str!("load-postgres.sh"),
-        tables: POSTGRES_TABLES,
-    },
-];
+const MYSQL: Server = Server {
+    images: &["mysql"],
+    login: ["MySQL", "root", "Encrypt"],
+    password_variable: "MYSQL_ROOT_PASSWORD",
+    database_variable: "MYSQL_DATABASE",
+    client_password_variable: "MYSQL_PWD",
+    port: 3306,
+    load: include_str!("load-mysql.sh"),
+    tables: MYSQL_TABLES,
+};
+
+const POSTGRES: Server = Server {
+    images: &["postgres", "postgresql"],
+    login: ["PostgreSQL", "postgres", "Disable"],
+    password_variable: "POSTGRES_PASSWORD",
+    database_variable: "POSTGRES_DB",
+    client_password_variable: "PGPASSWORD",
+    port: 5432,
+    load: include_str!("load-postgres.sh"),
+    tables: POSTGRES_TABLES,
+};
 
 /// The fields of a drill that loads a dump.
 pub(crate) struct DumpDrill {
@@ -69,8 +69,8 @@ pub(crate) struct DumpDrill {
 }
 
 impl DumpDrill {
-    /// Returns `None` unless the database is a workload with a known image. `cron_jobs` are those of its namespace, and
-    /// `secret` has the copy's password if the CronJob has none.
+    /// Returns `None` unless the database is a workload with a known image, or its operator takes dumps. `cron_jobs` are
+    /// those of its namespace, and `secret` has the copy's password if the CronJob has none.
     pub(crate) fn of(
         group: &Group,
         cron_jobs: &[Object],
@@ -78,10 +78,15 @@ impl DumpDrill {
         inventory: &Inventory,
     ) -> Option<Self> {
         let (_, image) = inventory.pod(*group.members.first()?).server()?;
-        let is_of_image = |server: &&Server| server.images.contains(&basename(image));
-        let server = SERVERS.iter().find(is_of_image).filter(|_| group.api_group == "apps")?;
+        let (server, download, of_operator) = if group.api_group == "apps" {
+            let mut servers = [&MYSQL, &POSTGRES].into_iter();
+            let server = servers.find(|server| server.images.contains(&basename(image)))?;
+            (server, download_of(group, cron_jobs, inventory), None)
+        } else {
+            let (uploader, dump) = dump_of_operator(group, cron_jobs)?;
+            (&POSTGRES, Download::of_operator(uploader, &dump), Some(dump))
+        };
 
-        let download = download_of(group, cron_jobs, inventory);
         let of_cron_job = download.as_ref().and_then(|download| download.password.as_ref());
         let password = match of_cron_job {
             Some(reference) => json!({"name": reference["name"], "key": reference["key"]}),
@@ -90,15 +95,22 @@ impl DumpDrill {
 
         let names_its_databases =
             download.as_ref().is_some_and(|download| download.names_its_databases);
+        let of_application = group.login.as_ref().and_then(|names| names.database.as_deref());
+        let database = if names_its_databases {
+            of_application.unwrap_or(UNCHOSEN_DATABASE)
+        } else {
+            RESTORED_DATABASE
+        };
+
         let [engine, username, tls] = server.login;
         let sql = json!({
             "engine": engine, "username": username, "tls": tls,
-            "database": if names_its_databases { UNCHOSEN_DATABASE } else { RESTORED_DATABASE },
+            "database": database,
             "credentialsSecret": password["name"], "passwordKey": password["key"],
         });
         Some(Self {
             tables_query: server.tables,
-            job: server.job(image, &password, download.as_ref()),
+            job: server.job(image, &password, download.as_ref(), of_operator),
             sql,
             has_download: download.is_some(),
             has_password: of_cron_job.is_some(),
@@ -112,7 +124,13 @@ impl DumpDrill {
 }
 
 impl Server {
-    fn job(&self, image: &str, password: &Value, download: Option<&Download>) -> Value {
+    fn job(
+        &self,
+        image: &str,
+        password: &Value,
+        download: Option<&Download>,
+        of_operator: Option<OperatorDump>,
+    ) -> Value {
         let mounts = json!([{"name": "dump", "mountPath": "/dump"}]);
         let fetch = download.map_or_else(
             || {
@@ -123,11 +141,17 @@ impl Server {
         );
 
         let with_password = |name| json!({"name": name, "valueFrom": {"secretKeyRef": password}});
-        let server = json!({
-            "name": "server", "image": image,
-            "env": [{"name": self.database_variable, "value": RESTORED_DATABASE}, with_password(self.password_variable)],
-            "readinessProbe": {"tcpSocket": {"port": self.port}},
-        });
+        let mut variables = vec![
+            json!({"name": self.database_variable, "value": RESTORED_DATABASE}),
+            with_password(self.password_variable),
+        ];
+        let mut server = json!({"name": "server", "image": image, "readinessProbe": {"tcpSocket": {"port": self.port}}});
+        if let Some(dump) = of_operator {
+            server["command"] = json!(["bash", "-ec", dump.server_script]);
+            variables.extend(dump.server_variables);
+        }
+        server["env"] = json!(variables);
+
         let address =
             json!({"name": "POD_IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}});
         let load = json!({
@@ -139,6 +163,18 @@ impl Server {
         let volumes = json!([{"name": "dump", "emptyDir": {}}]);
         json!({"template": {"spec": {"initContainers": [fetch], "containers": [server, load], "volumes": volumes}}})
     }
+}
+
+/// Returns the container with which its operator dumps a database, and how to restore those dumps.
+fn dump_of_operator<'c>(
+    group: &Group,
+    cron_jobs: &'c [Object],
+) -> Option<(&'c Value, OperatorDump)> {
+    let operator = DatabaseOperator::of_database(group)?;
+    cron_jobs.iter().flat_map(containers_of).find_map(|container| {
+        let dump = (operator.data.dump_of)(container, &group.name)?;
+        Some((container, dump))
+    })
 }
 
 fn download_of(group: &Group, cron_jobs: &[Object], inventory: &Inventory) -> Option<Download> {

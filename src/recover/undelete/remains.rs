@@ -213,6 +213,7 @@ impl<'r> Remains<'r> {
             primary: self.last_primary(),
             chosen,
             missing: self.missing.clone(),
+            is_tested: Layout::of_record(self.record, None).is_tested(),
         }
         .plan()
     }
@@ -277,6 +278,8 @@ impl<'r> Remains<'r> {
             )
         } else if way.has_every_write() {
             format!("{left}, with every write up to the deletion")
+        } else if way.is_untested() {
+            format!("{left}; firebreak has never run with this system, so check the last writes")
         } else if way.start == Start::Impossible {
             format!("{left}; no member has all of its own")
         } else {

@@ -6,9 +6,12 @@ use super::replication;
 use super::transition::Transition;
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::sanctioned::PreRunBackup;
-use crate::api::experiment::status::{CheckOutcome, CheckStatus, RunBackupStatus, RunPhase};
+use crate::api::experiment::status::{
+    CheckOutcome, CheckStatus, DefaultProbeStatus, RunBackupStatus, RunPhase,
+};
 use crate::base::calendar::{format_duration, format_measured};
 use crate::model::assessment::is_recent;
+use crate::run::default_probe;
 use crate::run::narrative::{Reported, preflight_summary};
 use crate::run::observed::{BackupState, Check, Observation, ProbeResult, RunSubject};
 use crate::run::plan::Plan;
@@ -24,6 +27,12 @@ pub(super) const BUSY: &str = "Busy";
 
 /// Minimum number of passing samples in the stability period.
 const MIN_SAMPLES: u32 = 3;
+
+/// Time for which the database must be healthy before a default probe that fails is given up.
+const DEFAULT_PROBE_PATIENCE: Duration = Duration::from_secs(15);
+
+/// The checks without which no probe can be expected to write.
+const HEALTH_CHECKS: [&str; 3] = ["NotReady", "Unhealthy", "NoPrimary"];
 
 pub(super) fn step(transition: &mut Transition<'_>) {
     let checks = checks(transition);
@@ -41,6 +50,7 @@ pub(super) fn step(transition: &mut Transition<'_>) {
     if let Some((name, detail)) = bad {
         return transition.skip(&name, &detail);
     }
+    drop_failing_default_probe(transition);
     transition.next.good_since = match &pending {
         Some(_) => None,
         None => Some(transition.next.good_since.unwrap_or(at)),
@@ -62,6 +72,33 @@ pub(super) fn step(transition: &mut Transition<'_>) {
             transition.skip("Unstable", "the target did not stay healthy for preflight.stableFor");
         }
         _ => transition.wait(poll_interval(transition.plan.stable_before)),
+    }
+}
+
+/// Lets the run go on without the default probe if that cannot write to a healthy database. The author has not asked
+/// for it, so its login may well lack a privilege.
+fn drop_failing_default_probe(transition: &mut Transition<'_>) {
+    let checks = &transition.next.checks;
+    let name = format!("Probe:{}", default_probe::NAME);
+    let Some(probe) = checks.iter().find(|check| check.name == name) else { return };
+    if !transition.next.has_default_probe() || probe.result == CheckOutcome::Good {
+        return;
+    }
+
+    let patience = DEFAULT_PROBE_PATIENCE.min(transition.plan.preflight / 2);
+    let has_passed_for_long = |name: &&str| {
+        checks.iter().any(|check| {
+            check.name == *name
+                && check.result == CheckOutcome::Good
+                && transition.since(Some(check.at.0)) >= patience
+        })
+    };
+
+    // One failure after a success is no sign of a wrong login.
+    let has_just_passed = transition.run.status.good_since.is_some();
+    if HEALTH_CHECKS.iter().all(has_passed_for_long) && !has_just_passed {
+        let message = Some(format!("it could not write: {}", probe.seen));
+        transition.next.default_probe = Some(DefaultProbeStatus { enabled: false, message });
     }
 }
 

@@ -256,7 +256,7 @@ fn outcome(transition: &mut Transition<'_>, recovered: bool) -> (RunOutcome, Str
     } else if unseen_fault(transition).is_some() {
         (RunOutcome::Inconclusive, UNCONFIRMED.to_owned(), DECLARE_EVIDENCE.to_owned())
     } else if let Some(shortfall) = failover_shortfall(transition) {
-        (RunOutcome::Passed, shortfall.reason().to_owned(), shortfall.message().to_owned())
+        (RunOutcome::Passed, shortfall.reason().to_owned(), shortfall.message(&transition.next))
     } else {
         (RunOutcome::Passed, "Recovered".to_owned(), String::new())
     }

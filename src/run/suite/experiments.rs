@@ -11,9 +11,10 @@ use crate::base::identity::AUTHOR;
 use crate::base::object::Object;
 use crate::base::stable_hash::stable_hash;
 use crate::model::inventory::Group;
-use crate::operators::DatabaseOperator;
+use crate::operators::{DatabaseOperator, LoginNames};
+use crate::run::default_probe::DefaultProbe;
 use crate::run::sanctioned::{self, MAX_NAME_LEN};
-use crate::run::sql_endpoint::SqlEndpoint;
+use crate::run::target::subject_of;
 
 /// The steps that need no `experiment`, in their usual order.
 pub(crate) const BUILT_IN_STEPS: [&str; 6] =
@@ -39,12 +40,7 @@ impl Suite {
     /// Returns the experiment of a step. A recreated suite or database gets another name, and so
     /// inherits no result.
     pub(crate) fn experiment(&self, group: &Group, step: &StepSpec) -> Option<Object> {
-        let subject = SubjectSpec {
-            kind: format!("{}.{}", group.kind, group.api_group).trim_end_matches('.').to_owned(),
-            name: group.name.to_string(),
-            namespace: None,
-            unit: (!group.unit.is_empty()).then(|| group.unit.to_string()),
-        };
+        let subject = subject_of(group);
         let uid = group.identity().map_or("", |identity| &identity.uid);
         let hash =
             short_hash(&[&self.name, &self.uid, &subject.kind, &group.name, &group.unit, uid]);
@@ -59,11 +55,14 @@ impl Suite {
             )
             .take(MAX_NAME_LEN.saturating_sub(suffix.len()))
             .collect();
-        self.manifest(&(prefix + &suffix), &group.namespace, &subject, step)
+        let names = group.login.as_deref().cloned().unwrap_or_default();
+        self.manifest(&(prefix + &suffix), &group.namespace, &subject, &names, step)
     }
 
     /// Returns the experiments of a step for every kind of database.
     pub(crate) fn samples(&self, step: &StepSpec) -> Vec<Object> {
+        // With a user, every database gets the probe that its operator allows.
+        let names = LoginNames { username: Some(SAMPLE_NAME.to_owned()), ..LoginNames::default() };
         DatabaseOperator::by_group()
             .map(|operator| format!("{}.{}", operator.kind, operator.group))
             .chain(["StatefulSet.apps", "Deployment.apps"].map(str::to_owned))
@@ -73,7 +72,9 @@ impl Suite {
                 namespace: None,
                 unit: None,
             })
-            .filter_map(|subject| self.manifest(SAMPLE_NAME, SAMPLE_NAMESPACE, &subject, step))
+            .filter_map(|subject| {
+                self.manifest(SAMPLE_NAME, SAMPLE_NAMESPACE, &subject, &names, step)
+            })
             .collect()
     }
 
@@ -82,13 +83,14 @@ impl Suite {
         name: &str,
         namespace: &str,
         subject: &SubjectSpec,
+        names: &LoginNames,
         step: &StepSpec,
     ) -> Option<Object> {
         let version = format!("{GROUP}/{VERSION}");
         let mut value = json!({"apiVersion": version, "kind": sanctioned::KIND,
             "metadata": {"name": name, "namespace": namespace, "labels": {SUITE_LABEL: self.name},
                 "ownerReferences": [{"apiVersion": version, "kind": KIND, "name": self.name, "uid": self.uid, "controller": true}]}});
-        value["spec"] = spec(step, subject, namespace);
+        value["spec"] = spec(step, subject, namespace, names);
         if let Some(author) = &self.author {
             value["metadata"]["annotations"][AUTHOR] = json!(author);
         }
@@ -146,7 +148,7 @@ fn hits_primary(spec: &Value) -> bool {
     spec["targets"] == "Primary" || spec["targets"] == "Any"
 }
 
-fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
+fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str, names: &LoginNames) -> Value {
     let (claim, mut spec) = claim_and_fault(step, namespace);
     spec["hypothesis"] = json!(format!("{} {claim}", subject.name));
     spec["recovery"] = json!({"deadline": "5m"});
@@ -157,7 +159,7 @@ fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
     let mut defaults = match spec.pointer("/native/restore") {
         Some(restore) if restore["job"].is_null() => default_assertions(subject),
         Some(_) => None,
-        None => default_probes(subject, namespace, hits_primary(&spec)),
+        None => default_probes(subject, namespace, names, hits_primary(&spec)),
     }
     .unwrap_or_default();
     json_patch::merge(&mut defaults, &spec);
@@ -168,18 +170,15 @@ fn spec(step: &StepSpec, subject: &SubjectSpec, namespace: &str) -> Value {
 }
 
 /// Returns the best SQL probe that needs only the operator's default Service and Secret.
-fn default_probes(subject: &SubjectSpec, namespace: &str, hits_primary: bool) -> Option<Value> {
-    let (name, mode) =
-        [("writes", "WriteThenRead"), ("reads", "Read")].into_iter().find(|(_, mode)| {
-            serde_json::from_value(json!({"mode": mode}))
-                .is_ok_and(|sql| SqlEndpoint::resolve(&sql, Some(subject), namespace).is_ok())
-        })?;
-    let mut probe = json!({"name": name, "interval": "1s", "sql": {"mode": mode}});
-    if hits_primary {
-        // Requests fail during a failover, which `safety.maxNoPrimary` bounds.
-        probe["maxFailedPercent"] = json!(100);
-    }
-    Some(json!({"safety": {"probes": [probe]}}))
+fn default_probes(
+    subject: &SubjectSpec,
+    namespace: &str,
+    names: &LoginNames,
+    hits_primary: bool,
+) -> Option<Value> {
+    let probe = DefaultProbe::of(subject, namespace, names)?;
+    let name = if probe.writes { "writes" } else { "reads" };
+    Some(json!({"safety": {"probes": [probe.manifest(name, hits_primary)]}}))
 }
 
 fn default_assertions(subject: &SubjectSpec) -> Option<Value> {

@@ -7,3 +7,4 @@ pub(crate) mod pages;
 pub(crate) mod readme;
 pub(crate) mod report;
 pub(crate) mod rules;
+mod tested_with;

@@ -8,7 +8,7 @@ use crate::base::calendar::format_duration;
 use crate::cli::report::outage::OutageReport;
 use crate::model::assessment::{Assessment, Health, NoBackup};
 use crate::model::inventory::{
-    Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, Writer,
+    Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, TestLevel, TestedSystem, Writer,
 };
 
 #[derive(Serialize)]
@@ -56,9 +56,17 @@ pub(crate) struct DatabaseReport {
     pub(super) assumptions: Vec<String>,
     /// A problem with its profile or operator that verdicts repeat.
     pub(super) warning: Option<String>,
+    /// How well firebreak knows its system.
+    pub(super) tested: TestedReport,
     #[serde(with = "SourcesReport")]
     pub(super) sources: Sources,
     pub(super) assessment: AssessmentReport,
+}
+
+#[derive(Serialize)]
+pub(super) struct TestedReport {
+    level: TestLevel,
+    pub(super) summary: String,
 }
 
 #[derive(Serialize)]
@@ -123,6 +131,7 @@ impl DatabaseReport {
                 standby: database.standbys.contains(id),
             }
         };
+        let system = TestedSystem::of_database(group, inventory);
         Some(Self {
             kind: group.kind.to_string(),
             namespace: group.namespace.to_string(),
@@ -150,6 +159,7 @@ impl DatabaseReport {
             unknown: unknown(database, assessment, needs_backup),
             assumptions: database.assumptions().to_vec(),
             warning: database.warning.clone(),
+            tested: TestedReport { level: system.level, summary: system.to_string() },
             sources: inventory.sources(group, database),
         })
     }

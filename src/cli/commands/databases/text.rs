@@ -128,6 +128,7 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
     }
     let notes = [
         ("Writer:", writer.as_slice()),
+        ("Tested:", std::slice::from_ref(&it.tested.summary)),
         ("Assumes:", it.assumptions.as_slice()),
         ("Warning:", it.warning.as_slice()),
         ("Unknown:", it.unknown.as_slice()),

@@ -11,6 +11,7 @@ mod observation;
 mod observe;
 mod webhook;
 mod coverage;
+mod tested;
 mod data_guard;
 mod baseline;
 mod protection;
@@ -92,6 +93,7 @@ fn diagnose(observed: &Observation) -> Vec<Finding> {
     let inventory = observed.cluster.inventory();
     let mut findings = webhook::check(observed, &inventory);
     findings.extend(coverage::check(observed, &inventory));
+    findings.extend(tested::check(&inventory));
     findings.extend(backups::check(observed));
     findings.extend(backups::check_copies(observed));
     findings.extend(stops::check_daemons(&inventory));

@@ -6,7 +6,7 @@ use crate::guard::policy::built_in_policies;
 use crate::model::inventory;
 
 const POLICIES: Topic = Topic { plural: "built-in-policies", noun: "a built-in policy" };
-const ENGINES: Topic = Topic { plural: "engines", noun: "a database engine" };
+pub(super) const ENGINES: Topic = Topic { plural: "engines", noun: "a database engine" };
 const CHAOS_KINDS: Topic = Topic { plural: "chaos-kinds", noun: "a kind that can be chaos" };
 
 pub(super) fn entries() -> Vec<Entry> {

@@ -5,6 +5,7 @@
 
 mod pages;
 mod built_in;
+mod tested;
 mod fields;
 mod text;
 
@@ -83,6 +84,7 @@ impl ExplainArgs {
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let mut all = pages::entries();
         all.extend(built_in::entries());
+        tested::add_to(&mut all);
         all.extend(fields::kinds());
         if self.name.is_empty() {
             self.write_topics(&all, out)?;

@@ -11,6 +11,7 @@ const REASONS: Topic = Topic { plural: "reasons", noun: "the reason of a denial"
 const RESULTS: Topic = Topic { plural: "results", noun: "a result in a report for CI" };
 const ALERTS: Topic = Topic { plural: "alerts", noun: "an alert" };
 const METRICS: Topic = Topic { plural: "metrics", noun: "a metric" };
+pub(super) const OPERATORS: Topic = Topic { plural: "operators", noun: "an operator" };
 pub(super) const COLUMNS: Topic =
     Topic { plural: "columns", noun: "a column of a table, or a value in one" };
 pub(super) const PROJECT_KEYS: Topic =
@@ -46,7 +47,7 @@ const PAGES: [Page; 10] = [
         rows,
         Topic { plural: "statuses", noun: "a name in a status or an Event" }
     ),
-    page!("operators.md", sections, Topic { plural: "operators", noun: "an operator" }),
+    page!("operators.md", sections, OPERATORS),
     page!(
         "annotations.md",
         rows,

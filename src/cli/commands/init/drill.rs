@@ -18,7 +18,7 @@ use crate::cli::terminal::yaml_text::{UniqueNames, document, scalar};
 use crate::cluster::k8s::dynamic::kind_ref;
 use crate::model::assessment::{Assessment, NoBackup};
 use crate::model::inventory::{Group, Inventory};
-use crate::recover::dumps::DumpDrill;
+use crate::recover::dumps::{DumpDrill, move_keys_to_secret};
 use crate::run::drill::warnings::{login, missing_roles};
 use crate::run::logins::with_real_names;
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
@@ -65,7 +65,11 @@ impl DrillArgs {
         let rbac = inventory.referenced_objects();
         let (name, existing) = self.unused_name(group, &inventory);
         let cron_jobs = self.database.list(&kind_ref("batch", "v1", "CronJob", namespace));
-        let dump = DumpDrill::of(group, &cron_jobs.unwrap_or_default(), &name, &inventory);
+        let mut dump = DumpDrill::of(group, &cron_jobs.unwrap_or_default(), &name, &inventory);
+        let key_secret = format!("{name}-s3");
+        let moved_keys = dump
+            .as_mut()
+            .map_or_else(Vec::new, |dump| move_keys_to_secret(&mut dump.job, &key_secret));
         let text =
             drill(group, &name, dump.as_ref(), &self.database.scope.cluster.live.destination());
         let compiled = CompiledExperiment::compile(&parse(&text)?, rbac).map_err(|errors| {
@@ -91,13 +95,13 @@ impl DrillArgs {
                 "replace the Job's command: firebreak cannot restore {group} by itself"
             )),
         }
-        match Assessment::of(&inventory, group, Timestamp::now()).map(Assessment::latest) {
-            Some(Err(NoBackup::Missing)) => steps.push(format!("take a backup: {group} has none")),
-            Some(Err(NoBackup::Unusable(flaw))) => {
-                steps.push(format!("{}: {flaw}", flaw.remedy().unwrap_or("take a backup")));
-            }
-            Some(Ok(_) | Err(NoBackup::Unknown(_))) | None => {}
+        if !moved_keys.is_empty() {
+            steps.push(format!(
+                "create Secret {namespace}/{key_secret} with the keys {}: the CronJob has their values in plain text, which a draft must not hold",
+                moved_keys.join(" and ")
+            ));
         }
+        steps.extend(backup_step(group, &inventory));
         if dump.as_ref().is_some_and(|dump| !dump.has_download) {
             steps.push(FETCH_STEP.to_owned());
         }
@@ -138,6 +142,17 @@ impl DrillArgs {
             format!("check that you need another drill: {group} already has {}", drill.reference())
         });
         (name, steps.collect())
+    }
+}
+
+/// Says what to do if a database has no backup that a drill could restore.
+fn backup_step(group: &Group, inventory: &Inventory) -> Option<String> {
+    match Assessment::of(inventory, group, Timestamp::now())?.latest() {
+        Err(NoBackup::Missing) => Some(format!("take a backup: {group} has none")),
+        Err(NoBackup::Unusable(flaw)) => {
+            Some(format!("{}: {flaw}", flaw.remedy().unwrap_or("take a backup")))
+        }
+        Ok(_) | Err(NoBackup::Unknown(_)) => None,
     }
 }
 

@@ -14,14 +14,15 @@ use crate::admit::{Context, admit};
 use crate::api::experiment::probe::SqlEngine;
 use crate::base::advice::command;
 use crate::base::request::{Request, User};
-use crate::chaos::ReferencedObjects;
 use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::{UniqueNames, scalar};
 use crate::guard::policy::{PolicySet, Violation, did_you_mean, nearest};
 use crate::model::inventory::{Group, Inventory};
+use crate::run::default_probe::DefaultProbe;
 use crate::run::sanctioned::{CompiledExperiment, MAX_NAME_LEN};
 use crate::run::sql_endpoint::may_serve;
+use crate::run::target::subject_of;
 
 const INTRODUCTION: &str = "\
 # No run of these experiments violates a policy, even one in Audit mode. Windows and intervals are
@@ -34,19 +35,6 @@ const CHECKS: &str = "  # The run fails unless the target is healthy again in ti
   # To run every Tuesday:
   # schedules: [{schedule: \"0 10 * * 2\", timeZone: UTC}]
 ";
-
-/// SQL probes that need only an operator's default names, best first, each with its comment. Only a
-/// write shows that commits stall.
-const SQL_PROBES: [(&str, &str); 2] = [
-    (
-        "{name: writes, interval: 1s, sql: {mode: WriteThenRead}}",
-        "Measures availability by writing rows to a table that it creates, firebreak_probe.",
-    ),
-    (
-        "{name: reads, interval: 1s, sql: {}}",
-        "Measures reads. For writes, set mode: WriteThenRead, database and credentialsSecret.",
-    ),
-];
 
 /// A fault to propose.
 struct Proposal {
@@ -203,28 +191,39 @@ fn experiment(group: &Group, proposal: &Proposal, names: &mut UniqueNames) -> St
 
 /// Adds the best SQL probe with which an experiment is valid, or else an example as a comment.
 fn with_probe(experiment: &str, group: &Group) -> String {
-    let candidates = SQL_PROBES.map(|(probe, comment)| {
-        format!(
-            "{experiment}  # {comment}\n  \
-             # It uses the database's own Service and Secret. To let firebreak read that Secret, add\n  \
-             # the label firebreak.dev/runs=enabled to this namespace. It may then read every Secret here, delete pods and run Jobs.\n  \
-             safety:\n    probes:\n      - {probe}\n  \
-             # The run also fails if clients are not served for longer than this in total.\n  \
-             objectives: {{maxDowntime: 10s}}\n"
-        )
-    });
-    let is_valid = |text: &String| {
-        super::database::parse(text).is_ok_and(|object| {
-            CompiledExperiment::compile(&object, ReferencedObjects::NONE).is_ok()
-        })
-    };
-    candidates.into_iter().find(is_valid).unwrap_or_else(|| {
-        format!(
+    let names = group.login.as_deref().cloned().unwrap_or_default();
+    let Some(probe) = DefaultProbe::of(&subject_of(group), &group.namespace, &names) else {
+        return format!(
             "{experiment}  # Without a probe, a run does not measure availability. To add one:\n  \
              # safety:\n  #   probes:\n  #     - {}\n",
             example_probe(group)
+        );
+    };
+
+    let mut settings = Vec::new();
+    let (name, comment) = if probe.writes {
+        settings.push("mode: WriteThenRead".to_owned());
+        (
+            "writes",
+            "Measures availability by writing rows to a table that it creates, firebreak_probe.",
         )
-    })
+    } else {
+        (
+            "reads",
+            "Measures reads. For writes, set mode: WriteThenRead, database and credentialsSecret.",
+        )
+    };
+    settings.extend(probe.tls.map(|tls| format!("tls: {tls}")));
+
+    format!(
+        "{experiment}  # {comment}\n  \
+         # It uses the database's own Service and Secret. To let firebreak read that Secret, add\n  \
+         # the label firebreak.dev/runs=enabled to this namespace. It may then read every Secret here, delete pods and run Jobs.\n  \
+         safety:\n    probes:\n      - {{name: {name}, interval: 1s, sql: {{{}}}}}\n  \
+         # The run also fails if clients are not served for longer than this in total.\n  \
+         objectives: {{maxDowntime: 10s}}\n",
+        settings.join(", ")
+    )
 }
 
 fn example_probe(group: &Group) -> String {

@@ -63,7 +63,8 @@ impl Original<'_> {
         let defaults = DatabaseOperator::of_database(self.database.group)?.sql.as_ref()?;
         let resource = self.surroundings.resource(self.name())?;
         let named = (defaults.own_names)(resource.value()).database;
-        Some(named.unwrap_or_else(|| defaults.database.replace("{name}", self.name())))
+        let name = named.unwrap_or_else(|| defaults.database.replace("{name}", self.name()));
+        (!name.is_empty()).then_some(name)
     }
 }
 

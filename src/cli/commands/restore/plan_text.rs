@@ -8,6 +8,7 @@ use super::target::{describe, show_time};
 use crate::base::calendar::{format_age, format_measured};
 use crate::base::object::escape_to_one_line;
 use crate::recover::Manifests;
+use crate::recover::dumps::move_keys_to_secret;
 use crate::recover::network::Isolation;
 use crate::recover::plan::Plan;
 use crate::recover::target::Target;
@@ -19,7 +20,15 @@ pub(super) fn manifests_after(description: &str, plan: &Plan) -> anyhow::Result<
 
     let Manifests { policies, objects, .. } = &plan.manifests;
     for object in policies.iter().chain(objects).chain(&plan.companions) {
-        lines.push(format!("---\n{}", serde_saphyr::to_string(object.value())?.trim_end()));
+        lines.push("---".to_owned());
+
+        let mut manifest = object.value().clone();
+        if let Some(spec) = manifest.get_mut("spec")
+            && !move_keys_to_secret(spec, "SECRET").is_empty()
+        {
+            lines.push(comment("SECRET stands for the keys that the CronJob has in plain text."));
+        }
+        lines.push(serde_saphyr::to_string(&manifest)?.trim_end().to_owned());
     }
     Ok(lines.join("\n"))
 }

@@ -27,6 +27,7 @@ pub(super) mod release;
 pub(super) mod stopped;
 
 mod explain;
+pub(super) mod tested;
 
 use std::collections::BTreeMap;
 

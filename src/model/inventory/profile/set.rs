@@ -41,8 +41,14 @@ pub(in crate::model::inventory) fn is_custom_group(group: &str) -> bool {
 
 pub(crate) fn shipped_profile_objects() -> impl Iterator<Item = Object> {
     let files = FILES.files();
-    let tables =
-        ["declarations.yaml", "engines.yaml", "images.yaml", "members.yaml", "workloads.yaml"];
+    let tables = [
+        "declarations.yaml",
+        "engines.yaml",
+        "images.yaml",
+        "members.yaml",
+        "tested.yaml",
+        "workloads.yaml",
+    ];
     let files = files.filter(move |file| !tables.iter().any(|table| file.path().ends_with(table)));
     let documents = files.flat_map(|it| yaml::read(it.contents_utf8().unwrap_or(""), usize::MAX));
     documents.filter_map(|it| Object::new(it.ok()?.value).ok())

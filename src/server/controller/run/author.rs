@@ -56,20 +56,46 @@ impl Scheduler {
         loaded: &LoadedRun,
         view: &View,
     ) -> Result<Option<String>, ApiError> {
-        let reference = firebreak_ref(KIND, &loaded.run.namespace, &loaded.run.spec.experiment);
-        let stored = self.client.get(&reference).await?;
-
         // The author of another spec does not answer for this one. The next reconcile closes the run.
-        let experiment = stored
-            .filter(|experiment| matches_frozen(experiment, &loaded.stored))
+        let experiment = self
+            .experiment_of(loaded)
+            .await?
             .ok_or_else(|| ApiError::Unavailable("its experiment has changed".to_owned()))?;
 
-        let suites = match suite::owner_of(&experiment) {
-            Some(_) => list_all(&self.client, suite::KIND).await?,
-            None => Vec::new(),
-        };
+        let suites = self.suites_for(&experiment).await?;
         let authorizer = Authorizer::new(self.client.client());
         denial(&experiment, &suites, view, &authorizer, (self.now)()).await
+    }
+
+    /// Returns the stored experiment of a run, if that still has the run's spec.
+    pub(super) async fn experiment_of(
+        &self,
+        loaded: &LoadedRun,
+    ) -> Result<Option<Object>, ApiError> {
+        let reference = firebreak_ref(KIND, &loaded.run.namespace, &loaded.run.spec.experiment);
+        let stored = self.client.get(&reference).await?;
+        Ok(stored.filter(|experiment| matches_frozen(experiment, &loaded.stored)))
+    }
+
+    /// Returns all suites, if one of them owns the experiment.
+    async fn suites_for(&self, experiment: &Object) -> Result<Vec<Object>, ApiError> {
+        match suite::owner_of(experiment) {
+            Some(_) => list_all(&self.client, suite::KIND).await,
+            None => Ok(Vec::new()),
+        }
+    }
+
+    /// Says which permission the author of an experiment lacks for it, if any.
+    pub(super) async fn lacking_permission(
+        &self,
+        experiment: &Object,
+        view: &View,
+    ) -> Result<Option<String>, ApiError> {
+        let suites = self.suites_for(experiment).await?;
+        let Some(author) = author_of(experiment, &suites) else {
+            return Ok(Some("its author was not recorded".to_owned()));
+        };
+        missing_permission(experiment, &author, view, &Authorizer::new(self.client.client())).await
     }
 }
 
@@ -137,7 +163,8 @@ async fn denial(
         return Ok(None);
     }
 
-    missing_permission(experiment, &author, view, authorizer).await
+    let missing = missing_permission(experiment, &author, view, authorizer).await?;
+    Ok(missing.map(|missing| format!("{missing}; {REMEDY}")))
 }
 
 async fn missing_permission(
@@ -158,8 +185,7 @@ async fn missing_permission(
     let is_granted = |permission| decisions.get(permission) == Some(&Ok(true));
     let unmet = requirements.iter().find(|required| !required.any_of.iter().any(is_granted));
     let permission = unmet.and_then(|required| required.any_of.first());
-    Ok(permission
-        .map(|permission| format!("its author {} may not {permission}; {REMEDY}", author.name)))
+    Ok(permission.map(|permission| format!("its author {} may not {permission}", author.name)))
 }
 
 /// Returns the recorded author. The groups of a suite's author are only on the suite.

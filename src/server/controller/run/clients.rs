@@ -12,6 +12,7 @@ use crate::cluster::k8s::stored_runs::LoadedRun;
 use crate::model::inventory::Inventory;
 use crate::operators::LoginNames;
 use crate::run::clients::ClientView;
+use crate::run::default_probe;
 use crate::run::history::first_action;
 use crate::run::logins;
 use crate::run::observed::Observed;
@@ -50,6 +51,10 @@ impl KnownLogins {
             known.entry(run.uid.clone()).or_insert(names);
         }
         if let Some(names) = known.get(&run.uid) {
+            if run.status.has_default_probe() {
+                let probe = default_probe::for_run(&loaded.spec, &run.namespace, names);
+                loaded.spec.safety.probes.extend(probe);
+            }
             logins::fill(&mut loaded.spec, &run.namespace, names);
         }
     }

@@ -19,6 +19,7 @@ mod replication;
 mod undo_job;
 mod region;
 mod clients;
+mod default_probe;
 mod sweep;
 
 // ExperimentSuites.

@@ -136,6 +136,10 @@ impl Scheduler {
             self.write_status(&stored, &status).await?;
             return Ok(immediately);
         }
+        if let Some(decision) = Box::pin(self.decide_on_default_probe(&loaded, &view)).await {
+            // It is stored with the results of the first checks.
+            loaded.run.status.default_probe = Some(decision);
+        }
         self.logins.fill(&mut loaded, &view.inventory);
         if loaded.spec.restore().is_some() || loaded.run.status.restore.is_some() {
             return Box::pin(self.reconcile_drill(loaded, stops, role)).await;
@@ -293,6 +297,10 @@ impl Scheduler {
     fn on_transition(&self, run: &StoredRun, after: &ExperimentRunStatus) {
         log_transition(run, after);
         record_transition(run, after);
+        // A probe that writes would go on, and its failures would count as downtime. The others start again.
+        if run.status.has_default_probe() && !after.has_default_probe() {
+            self.prober.stop_run(run.uid());
+        }
         match (run.status.phase, after.phase) {
             (RunPhase::Reserving, RunPhase::Injecting) => self.count_exemptions(run, after),
             (RunPhase::Injecting, RunPhase::Active) => self.prober.probe_now(run.uid()),

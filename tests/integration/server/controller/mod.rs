@@ -2,6 +2,7 @@
 //! that recover, write conflicts, and leaders that stop mid-run.
 
 mod authors;
+mod default_probe;
 mod reactions;
 mod schedules;
 mod targets;

@@ -1,5 +1,6 @@
 //! Verdicts, from the request to the denial.
 
+mod liveness;
 pub(crate) mod messages;
 pub(crate) mod policies;
 pub(crate) mod recorded_traffic;

@@ -159,9 +159,16 @@ fn shipped() -> Vec<Object> {
     let paths = entries.map(|entry| entry.unwrap().path());
     paths
         .filter(|path| {
-            !["declarations.yaml", "engines.yaml", "images.yaml", "members.yaml", "workloads.yaml"]
-                .iter()
-                .any(|table| path.ends_with(table))
+            ![
+                "declarations.yaml",
+                "engines.yaml",
+                "images.yaml",
+                "members.yaml",
+                "tested.yaml",
+                "workloads.yaml",
+            ]
+            .iter()
+            .any(|table| path.ends_with(table))
         })
         .flat_map(|path| World::from_yaml(&fs::read_to_string(path).unwrap()).to_objects())
         .collect()

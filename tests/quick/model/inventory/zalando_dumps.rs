@@ -57,3 +57,21 @@ fn cron_job_that_has_only_failed_is_named_with_its_last_job() {
     assert_output(&backups(&world), 1, &[message]);
     assert_output(&backups(&world.snapshot()), 1, &[message]);
 }
+
+#[test]
+fn drafted_drill_restores_the_latest_dump_and_holds_no_key() {
+    let draft = |world: &World| {
+        world.directory().run(&["init", "drill", "shop/ledger", "--world=world.json"])
+    };
+
+    let output = draft(&with_endpoint(&json!({"value": "http://s3.store.svc:9000"})));
+    let listing =
+        "aws --endpoint-url http://s3.store.svc:9000 s3 ls s3://dumps//ledger/logical_backups/";
+    assert_output(&output, 0, &[listing, "initdb", "create Secret shop/ledger-restore-s3"]);
+    assert!(!output.describe().contains("hunter2"));
+
+    // The address would become part of a script.
+    let output = draft(&with_endpoint(&json!({"value": "http://s3:9000; reboot"})));
+    assert_output(&output, 0, &["replace the command of the container `fetch`"]);
+    assert!(!output.describe().contains("reboot"));
+}

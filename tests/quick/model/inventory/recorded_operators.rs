@@ -1,0 +1,63 @@
+//! Replays the objects that real operators wrote in each state of the conformance scenario. The expected members,
+//! primary and health are what the servers themselves reported at that moment.
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use crate::support::source::sources;
+use crate::support::world::World;
+
+fn names(list: &Value) -> BTreeSet<&str> {
+    list.as_array().unwrap().iter().map(|name| name.as_str().unwrap()).collect()
+}
+
+fn assert_agreement(world: &World, witness: &Value, path: &str) {
+    let database = witness["database"].as_str().unwrap();
+    let now = format!("--now={}", witness["time"].as_str().unwrap());
+    let arguments = ["databases", database, "--world=world.json", "--format=json", &now];
+    let report = world.directory().run(&arguments).json();
+
+    let units = report["databases"].as_array().unwrap();
+    let members: Vec<&Value> =
+        units.iter().flat_map(|unit| unit["members"].as_array().unwrap()).collect();
+    let names_where = |is_wanted: fn(&Value) -> bool| -> BTreeSet<&str> {
+        let wanted = members.iter().filter(|member| is_wanted(member));
+        wanted.map(|member| member["name"].as_str().unwrap()).collect()
+    };
+
+    assert_eq!(names_where(|_| true), names(&witness["members"]), "members in {path}");
+    let down = names_where(|member| member["healthy"] == false);
+    assert_eq!(down, names(&witness["down"]), "members that are down in {path}");
+    let leaders = names_where(|member| member["leader"] == true);
+    assert_eq!(leaders, names(&witness["leaders"]), "leaders in {path}");
+}
+
+#[test]
+fn reports_agree_with_the_servers_in_every_recorded_state() {
+    let mut files = sources("tests/data/operators");
+    files.retain(|file| file.path.ends_with("/witness.json"));
+    assert!(!files.is_empty());
+
+    for file in files {
+        let directory = file.path.trim_end_matches("/witness.json");
+        let states: Value = serde_json::from_str(&file.text).unwrap();
+
+        for (state, witness) in states.as_object().unwrap() {
+            let path = format!("{directory}/{state}.yaml");
+            let world = World::load(&path);
+            assert_agreement(&world, witness, &path);
+            assert_agreement(&world.snapshot(), witness, &format!("a snapshot of {path}"));
+        }
+    }
+}
+
+#[test]
+fn replica_of_mariadb_that_a_failover_left_behind_counts_as_down() {
+    // The servers had 12,712 and 12,743 rows, and orders-2 stayed at 9,883.
+    let witness = json!({"database": "orders", "time": "2027-01-08T14:22:00Z",
+        "members": ["orders-0", "orders-1", "orders-2"], "down": ["orders-2"], "leaders": ["orders-0"]});
+
+    let path = "tests/data/operators/replica-is-left-behind/world.yaml";
+    assert_agreement(&World::load(path), &witness, path);
+}
