@@ -22,21 +22,22 @@ def database(name: str) -> Path:
 
 def busybox(directory: Path) -> Path:
     """Returns the archive of an image that only sleeps. It also stands in for the sample shop's web server."""
-    return _sleeper(directory, ["busybox:e2e", "nginx:alpine"])
+    return _sleeper(directory, ["busybox:e2e", "nginx:alpine"], "sleep", "infinity")
 
 
 def pause(directory: Path) -> Path:
     """Returns the archive of the pause image. It is its own image, because a pod's status may show any name of one."""
-    return _sleeper(directory, ["pause:e2e"])
+    # The shell reaps the orphans of a pod that shares its processes. Patroni waits for a server that is a zombie.
+    return _sleeper(directory, ["pause:e2e"], "sh", "-c", "/busybox sleep infinity; exit")
 
 
-def _sleeper(directory: Path, names: list[str]) -> Path:
+def _sleeper(directory: Path, names: list[str], *command: str) -> Path:
     files = directory / "files"
     files.mkdir(parents=True)
     shutil.copy(debian.root("node") / "bin/busybox", files)
     # Images with the same content would be one image.
     (files / "name").write_text(names[0])
-    _write(directory, files, names, "/busybox", "sleep", "infinity")
+    _write(directory, files, names, "/busybox", *command)
     return directory / "image.tar"
 
 
