@@ -4,6 +4,7 @@ from abc import abstractmethod
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
+from itertools import product
 
 from conformance.operators.database import View
 from conformance.operators.system import System
@@ -11,7 +12,7 @@ from harness.node import Object
 from harness.system import CommandError
 
 TABLE = "app.client_writes"
-GALERA_PORT = 4567
+GALERA_PORT = "4567"
 STATE = """
     SELECT 'read_only', @@read_only;
     SHOW GLOBAL STATUS WHERE variable_name IN ('Slave_running', 'wsrep_cluster_status', 'wsrep_local_state_comment')
@@ -68,9 +69,9 @@ class Galera(MySql):
         member = sorted(self.uids())[1]
         address = self.get("pod", member)["status"]["podIP"]
         with ExitStack() as rules:
-            for side in ("--source", "--destination"):
-                rule = ["FORWARD", side, address, "--protocol=tcp", "--match=multiport", f"--ports={GALERA_PORT}"]
-                self.node.run("iptables", "--wait", "--insert", *rule, "--jump=DROP")
-                rules.callback(self.node.run, "iptables", "--wait", "--delete", *rule, "--jump=DROP")
+            for side, port in product(("--source", "--destination"), ("--sport", "--dport")):
+                rule = ["FORWARD", side, address, "--protocol", "tcp", port, GALERA_PORT, "--jump", "DROP"]
+                self.node.run("iptables", "--wait", "--insert", *rule)
+                rules.callback(self.node.run, "iptables", "--wait", "--delete", *rule)
             self.wait_for("the others to go on without it", lambda view: view.down == {member})
             yield

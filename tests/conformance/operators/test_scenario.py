@@ -200,12 +200,16 @@ def test_drain(stage: Stage, system: System, results: Results) -> None:
     options = [f"--pod-selector={system.selector}", "--delete-emptydir-data", f"--timeout={DRAIN_SECONDS}s"]
     try:
         drain = stage.send(["drain", NODE, *options])
-        evicted = {name for name, uid in before.items() if system.uids().get(name) != uid}
-        if drain.returncode == 0 or len(evicted) != 1:
-            raise system.disagreement(f"the drain evicted {sorted(evicted)}, and not one member")
+        after = system.uids()
+        gone = {name for name, uid in before.items() if after.get(name) != uid}
+        # Zalando's operator answers a cordon by deleting a standby itself, and firebreak never denies an operator.
+        by_operator = filter(system.is_by_operator, system.pod_deletions(since))
+        moved = {write.event["objectRef"]["name"] for write in by_operator}
+        if drain.returncode == 0 or len(gone - moved) > 1 or not 1 <= len(gone) <= SIZE - system.quorum(SIZE):
+            raise system.disagreement(f"the drain took {sorted(gone)}, of which the operator deleted {sorted(moved)}")
 
         stage.wait_for_writes()
-        observed = system.wait_for("the others to serve", lambda view: view.down == evicted)
+        observed = system.wait_for("the others to serve", lambda view: view.down == gone)
         outage = client.downtime(stage.writes(), since, time.time())
         assert outage < FAILOVER_SECONDS
         reported, _ = stage.agree("drained", observed)
@@ -225,6 +229,8 @@ def test_failover_experiment(stage: Stage, system: System, results: Results) -> 
         victim = target(status)
         assert victim in (before.leaders or before.members)
         system.wait_for("a failover", lambda view: victim in view.down and is_replaced(before.leaders, view))
+        # Until its Service has moved, a former primary that is back may still take writes.
+        stage.wait_for_writes()
 
     status = stage.run_status(run)
     assert outcome(status) == "Passed (Recovered)", status["message"]
