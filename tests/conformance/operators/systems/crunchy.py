@@ -18,7 +18,7 @@ class Crunchy(Postgres):
     resource = f"postgresclusters.{GROUP}"
     selector = f"{GROUP}/cluster={NAME},{GROUP}/instance"
     container = "database"
-    harm = "DatabaseRemoved"
+    harm = "DeletionUnconfirmed"
     backups_need_tls = True
     service = f"{NAME}-primary"
     database = user = NAME
