@@ -12,6 +12,7 @@ from conformance.operators.forcing import force
 from conformance.operators.stage import Stage, staged
 from conformance.operators.systems.mariadb import MariaDbGalera, MariaDbReplication
 from harness.advice import Shell
+from harness.node import Object
 from harness.system import until
 
 pytestmark = [pytest.mark.tools(MARIADB, S3), pytest.mark.unit("mariadb-topology")]
@@ -42,9 +43,9 @@ def test_safe_way_gives_galera_with_every_row(stage: Stage, system: Replicated) 
     rows, uids = stage.acknowledged(0), system.uids()
     stage.assert_stored(rows, set(uids))
     [injected] = system.get("physicalbackups")["items"]
-    spec = {"mariaDbRef": {"name": NAME}, "storage": injected["spec"]["storage"]}
+    spec: Object = {"mariaDbRef": {"name": NAME}, "storage": injected["spec"]["storage"]}
     spec["storage"]["s3"]["prefix"] += f"-{SUCCESSOR}"
-    head = {"apiVersion": "k8s.mariadb.com/v1alpha1", "metadata": {"name": SUCCESSOR}}
+    head: Object = {"apiVersion": "k8s.mariadb.com/v1alpha1", "metadata": {"name": SUCCESSOR}}
     system.apply(head | {"kind": "PhysicalBackup", "spec": spec})
     system.kubectl("wait", "--for=condition=Complete", f"physicalbackup/{SUCCESSOR}", "--timeout=8m")
 
