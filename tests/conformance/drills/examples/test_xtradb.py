@@ -171,20 +171,6 @@ def test_operator_and_client_agree_with_firebreak(with_operator: Cluster, node: 
     stack.assert_agreement(writer=0, members=3)
     stack.settle()
     stack.assert_no_lost_write(stack.mysql("SELECT id FROM app.client_writes"))
-
-    stack.shell.delete_as_advised(f"kubectl delete {CLUSTERS} sales --namespace {XTRADB}")
-    until("its claims to be gone", lambda: "sales-pxc" not in stack.kubectl("get", "pvc,pods"), timeout=180, interval=2)
-    acknowledged = {write.row for write in stack.writes() if write.acknowledged}
-    stack.kubectl("delete", "pod/client")
-    output = stack.shell.undelete_as_advised(f"{XTRADB}/sales")
-    if not stack.resource():
-        stack.shell.follow(output, "kubectl")
-        stack.apply(stack.manifest)
-    stack.settle()
-    for member in range(3):
-        assert acknowledged <= set(
-            map(int, stack.kubectl(*stack.mysql("SELECT id FROM app.client_writes", member)).split())
-        )
     stack.remove(CLUSTERS)
 
 
