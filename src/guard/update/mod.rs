@@ -19,6 +19,7 @@ mod departures;
 mod autoscaler;
 mod workload;
 mod part;
+mod standbys;
 mod operated;
 mod resource;
 mod successor;

@@ -43,8 +43,10 @@ pub(super) fn of_resource(
     let Some((old, new)) = versions else { return Vec::new() };
     let (before, after) = (part(old), part(new));
 
-    let mut harms: Vec<Harm> =
-        databases.iter().filter_map(|unit| of_unit(*unit, &before, &after, operator)).collect();
+    let mut harms: Vec<Harm> = databases
+        .iter()
+        .filter_map(|unit| of_unit(*unit, &before, &after, operator, change.inventory))
+        .collect();
     // A resource that is stopped says so once, however many shards it has.
     harms.dedup_by(|one, other| one.effect == other.effect);
     harms.extend(of_backups(&before, &after, operator));
@@ -97,7 +99,9 @@ pub(super) fn may_harm(
     // A count has no bearing on backups, so the result alone shows that nothing is worse.
     let after = Part::in_cluster(fields.new, &change.subject.namespace, change.inventory);
     let mut databases = change.databases().into_iter();
-    !databases.all(|affected| after.unit(&affected.database.group.unit).is_some_and(is_sound))
+    !databases.all(|Affected { database, .. }| {
+        !database.health().lacks_members() && after.unit(&database.group.unit).is_some_and(is_sound)
+    })
 }
 
 /// Whether a database has none of the flaws that [`of_unit`] looks for.
@@ -182,6 +186,7 @@ fn of_unit(
     before: &Part,
     after: &Part,
     operator: &DatabaseOperator,
+    inventory: &Inventory,
 ) -> Option<Harm> {
     let unit = &affected.database.group.unit;
     let old = before.unit(unit)?;
@@ -212,6 +217,9 @@ fn of_unit(
             ),
             fewer_confirmations(operator, new.group.size),
         )
+    } else if let Some(harm) = super::standbys::too_few_work(affected.database, old, new, inventory)
+    {
+        harm
     } else if new.group.size == 1 && old.group.size > 1 {
         Harm::intent(format!(
             "leaves {} with one member, so nothing can take over from that",

@@ -248,3 +248,25 @@ fn mariadb_may_become_standalone_only_on_its_first_member() {
     let galera = json!({"galera": {"enabled": true}, "replication": {"enabled": false}});
     assert_denied(&update(replicated(0), galera), "FixedFieldChanged");
 }
+
+#[test]
+fn write_must_not_wait_for_more_standbys_than_work() {
+    let update = |state: &str, kind: &str, spec: &Value| {
+        let world =
+            World::load(&format!("tests/data/operators/{state}.yaml")).and(super::edition());
+        world.update(kind, "orders", &json!({"spec": spec}))
+    };
+
+    let synchronous = json!({"postgresql": {"synchronous": {"method": "any", "number": 1}}});
+    assert_silent(&update("cloudnative-pg/healthy", "Cluster", &synchronous));
+    assert_silent(&update("cloudnative-pg/killed", "Cluster", &synchronous));
+    assert_denied(
+        &update("cloudnative-pg/replication-broken", "Cluster", &synchronous),
+        "1 working of the 2 members",
+    );
+
+    // orders-1 is down there, and orders-2 would go.
+    let smaller = json!({"replicas": 2});
+    assert_warned(&update("mariadb-replication/healthy", "MariaDB", &smaller), "without a spare");
+    assert_denied(&update("mariadb-replication/killed", "MariaDB", &smaller), "1 working of the 2");
+}
