@@ -22,6 +22,7 @@ const COLUMN_TEXT: &str = "not measured";
 pub(crate) fn is_unmeasured(spec: &ExperimentRunSpec, status: &ExperimentRunStatus) -> bool {
     let had_fault = status.outcome.is_some() && status.injected_at.is_some();
     had_fault
+        && !status.has_default_probe()
         && spec.frozen.as_deref().is_some_and(|experiment| {
             let safety = &experiment.safety;
             experiment.restore().is_none()
@@ -106,6 +107,15 @@ mod tests {
     fn spec(section: &str, content: &Value) -> ExperimentRunSpec {
         let frozen = json!({"hypothesis": "it holds", section: content});
         serde_json::from_value(json!({"experiment": "drill", "frozen": frozen})).unwrap()
+    }
+
+    #[test]
+    fn default_probe_measures_availability_unless_it_was_left_out() {
+        for is_enabled in [true, false] {
+            let status = json!({"outcome": "Passed", "injectedAt": NOW, "defaultProbe": {"enabled": is_enabled}});
+            let status = serde_json::from_value(status).unwrap();
+            assert_eq!(is_unmeasured(&spec("safety", &json!({})), &status), !is_enabled);
+        }
     }
 
     #[test]

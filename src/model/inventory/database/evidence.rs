@@ -119,6 +119,16 @@ impl<'e> Evidence<'e> {
         let owner = Owner::app("StatefulSet", set);
         let found = self.world.workload(self.namespace, &owner)?;
         let (updated, pods) = found.rollout?;
+
+        // With `OnDelete`, the status keeps its old revision for good, and does not count a terminating pod as updated.
+        let own = self.members().filter(|(_, pod)| pod.owner.as_deref() == Some(&owner));
+        let revisions: Vec<Option<&str>> =
+            own.map(|(_, pod)| pod.labels.get("controller-revision-hash")).collect();
+        let is_current = |revision: &Option<&str>| *revision == found.update_revision.as_deref();
+        if !revisions.is_empty() && revisions.iter().all(is_current) {
+            return None;
+        }
+
         Some(format!("{updated} of {pods} pods of StatefulSet {set} are up to date"))
     }
 

@@ -66,6 +66,8 @@ pub(crate) struct Workload {
     pub(in crate::model::inventory) overlaps_pods: Option<bool>,
     /// Number of updated pods and of all pods, during a rollout.
     pub(crate) rollout: Option<(u32, u32)>,
+    /// The revision of its present template, during what looks like a rollout.
+    pub(in crate::model::inventory) update_revision: Option<SharedStr>,
     /// Only a StatefulSet has these.
     pub(in crate::model::inventory) counts: Option<PodCounts>,
 }
@@ -130,6 +132,7 @@ impl Workload {
             created: timestamp(value, "/metadata/creationTimestamp"),
             terminating: object.is_terminating(),
             rollout: rollout(value),
+            update_revision: rollout(value).map(|_| text(value, "/status/updateRevision").into()),
             counts: PodCounts::of(object),
         }
     }

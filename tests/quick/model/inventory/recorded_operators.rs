@@ -61,3 +61,23 @@ fn replica_of_mariadb_that_a_failover_left_behind_counts_as_down() {
     let path = "tests/data/operators/replica-is-left-behind/world.yaml";
     assert_agreement(&World::load(path), &witness, path);
 }
+
+#[test]
+fn terminating_member_after_a_finished_rollout_is_no_rollout() {
+    let operation = |world: &World| {
+        let arguments = ["databases", "orders", "--world=world.json", "--format=json"];
+        world.directory().run(&arguments).json()["databases"][0]["busy"].clone()
+    };
+
+    let one_is_terminating = json!({"status": {"updatedReplicas": 2}});
+    let world = World::load("tests/data/operators/xtradb/rolled-out.yaml").with(
+        "StatefulSet",
+        "orders-pxc",
+        &one_is_terminating,
+    );
+    assert_eq!(operation(&world), Value::Null);
+
+    let outdated = json!({"metadata": {"labels": {"controller-revision-hash": "orders-pxc-old"}}});
+    let during_rollout = operation(&world.with("Pod", "orders-pxc-0", &outdated));
+    assert!(during_rollout.as_str().unwrap().contains("2 of 3 pods"), "{during_rollout}");
+}
