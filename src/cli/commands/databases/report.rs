@@ -8,7 +8,7 @@ use crate::base::calendar::format_duration;
 use crate::cli::report::outage::OutageReport;
 use crate::model::assessment::{Assessment, Health, NoBackup};
 use crate::model::inventory::{
-    Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, TestLevel, TestedSystem, Writer,
+    Database, Group, Inventory, PodId, Quorum, SoleWriter, Sources, TestedSystem, Writer,
 };
 
 #[derive(Serialize)]
@@ -65,7 +65,7 @@ pub(crate) struct DatabaseReport {
 
 #[derive(Serialize)]
 pub(super) struct TestedReport {
-    level: TestLevel,
+    level: &'static str,
     pub(super) summary: String,
 }
 
@@ -159,7 +159,7 @@ impl DatabaseReport {
             unknown: unknown(database, assessment, needs_backup),
             assumptions: database.assumptions().to_vec(),
             warning: database.warning.clone(),
-            tested: TestedReport { level: system.level, summary: system.to_string() },
+            tested: TestedReport { level: system.level.name(), summary: system.to_string() },
             sources: inventory.sources(group, database),
         })
     }

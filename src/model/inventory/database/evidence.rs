@@ -124,8 +124,8 @@ impl<'e> Evidence<'e> {
         let own = self.members().filter(|(_, pod)| pod.owner.as_deref() == Some(&owner));
         let revisions: Vec<Option<&str>> =
             own.map(|(_, pod)| pod.labels.get("controller-revision-hash")).collect();
-        let is_current = |revision: &Option<&str>| *revision == found.update_revision.as_deref();
-        if !revisions.is_empty() && revisions.iter().all(is_current) {
+        let current = found.update_revision.as_deref();
+        if !revisions.is_empty() && revisions.iter().all(|revision| *revision == current) {
             return None;
         }
 

@@ -3,15 +3,16 @@
 use std::fmt;
 use std::sync::LazyLock;
 
-use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use crate::base::yaml;
+use crate::model::inventory::objects::lenient::{list, text};
 use crate::model::inventory::profile::Profile;
 use crate::model::inventory::{Group, Inventory};
 use crate::operators::DatabaseOperator;
 
 /// What firebreak's knowledge of a system rests on.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(crate) enum TestLevel {
     /// Its source, its manual or a user's profile.
     #[default]
@@ -23,11 +24,10 @@ pub(crate) enum TestLevel {
 }
 
 /// A row of the table. The default is that of a system which has never run.
-#[derive(Debug, Default, Deserialize)]
-#[serde(default, rename_all = "camelCase")]
+#[derive(Debug, Default)]
 pub(crate) struct TestedSystem {
     pub(crate) level: TestLevel,
-    operator: Option<String>,
+    operator: String,
     profiles: Vec<String>,
     engines: Vec<String>,
     stand_in: String,
@@ -40,18 +40,49 @@ static SYSTEMS: LazyLock<Vec<TestedSystem>> = LazyLock::new(|| {
     let documents = yaml::read(include_str!("../../../../profiles/tested.yaml"), usize::MAX);
     let table = documents.into_iter().flatten().next();
     // Without the table, every system counts as only read, which promises the least.
-    table.and_then(|table| serde_json::from_value(table.value).ok()).unwrap_or_default()
+    let rows = table.as_ref().and_then(|table| table.value.as_array());
+    rows.into_iter().flatten().map(TestedSystem::of_row).collect()
 });
 
 static ONLY_READ: LazyLock<TestedSystem> = LazyLock::new(TestedSystem::default);
 
+impl TestLevel {
+    /// Returns its name in the table and in JSON.
+    pub(crate) fn name(self) -> &'static str {
+        match self {
+            Self::Read => "Read",
+            Self::StandIn => "StandIn",
+            Self::Real => "Real",
+        }
+    }
+}
+
 impl TestedSystem {
+    fn of_row(row: &Value) -> Self {
+        let field = |pointer: &str| text(row, pointer).to_owned();
+        let names = |pointer: &str| {
+            list(row, pointer).iter().filter_map(Value::as_str).map(str::to_owned).collect()
+        };
+
+        let mut levels = [TestLevel::Real, TestLevel::StandIn].into_iter();
+        Self {
+            level: levels.find(|level| row["level"] == level.name()).unwrap_or_default(),
+            operator: field("/operator"),
+            profiles: names("/profiles"),
+            engines: names("/engines"),
+            stand_in: field("/standIn"),
+            version: field("/version"),
+            ran: field("/ran"),
+            not_run: field("/notRun"),
+        }
+    }
+
     fn find(is_wanted: impl Fn(&Self) -> bool) -> &'static Self {
         SYSTEMS.iter().find(|system| is_wanted(system)).unwrap_or(&ONLY_READ)
     }
 
     pub(crate) fn of_operator(operator: &DatabaseOperator) -> &'static Self {
-        Self::find(|system| system.operator.as_deref() == Some(operator.name))
+        Self::find(|system| system.operator == operator.name)
     }
 
     pub(crate) fn of_shipped_profile(profile: &Profile) -> &'static Self {
