@@ -115,7 +115,13 @@ class Stage:
         attempt(*self.kubectl_line([*self.system.deletion(), "--timeout=2m"]))
         delete = ["delete", "namespace", self.namespace, "--ignore-not-found", "--timeout=5m"]
         until("the namespace to go", lambda: self.cluster.kubectl(*delete) is not None, interval=2)
-        self.cluster.kubectl("delete", "persistentvolumes,storageclasses", f"--selector=scenario={self.namespace}")
+
+        # firebreak has kept the volumes, and wants their loss confirmed.
+        own = f"--selector=scenario={self.namespace}"
+        self.cluster.kubectl(
+            "annotate", "--overwrite", "persistentvolumes", own, f"firebreak.dev/confirm-deletion={NAME}"
+        )
+        self.cluster.kubectl("delete", "persistentvolumes,storageclasses", own)
         self.system.node.run("rm", "--recursive", "--force", *self._paths)
 
     def kubectl_line(self, request: Request) -> list[str]:
