@@ -60,8 +60,7 @@
   errors: status:message
 
 - kinds: [acid.zalan.do/*]
-  names: databases:* clone:cluster cluster_name_label pod_role_label logical_backup_job_prefix teamId
-  keywords: users:*
+  names: clone:cluster cluster_name_label pod_role_label logical_backup_job_prefix teamId
   whole: cluster_labels logicalBackupSchedule
 
 - kinds: [mysql.oracle.com/*, firebreak.dev/BackupDefaults]
