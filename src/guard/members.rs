@@ -68,11 +68,8 @@ impl Departure {
     pub(crate) fn worst_case(&self, database: Assessment<'_>, inventory: &Inventory) -> Vec<PodId> {
         let health = database.health();
         let mut gone = self.members.clone();
-        // A member that is only reserved may never go, or soon be back. This request would keep it away.
-        let is_lasting = matches!(self.manner, Manner::ScaleDown { .. } | Manner::Fence);
-        gone.retain(|member| {
-            health.is_up(*member) || (is_lasting && database.is_reserved(*member))
-        });
+        // A member that is only reserved may never go, or soon be back. This request would take it in any case.
+        gone.retain(|member| health.is_up(*member) || database.is_reserved(*member));
 
         let mut staying = database.group.members.clone();
         staying.retain(|member| !self.members.contains(member) && !database.is_leaving(*member));

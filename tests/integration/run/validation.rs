@@ -257,7 +257,7 @@ fn sql_probe_may_omit_only_what_the_operator_determines() {
             &plain,
             &no_engine,
             "spec.safety.probes[0].sql.engine: missing, expected PostgreSQL or MySQL, because it \
-             has a default only if spec.database is one of: PerconaPGCluster, PostgresCluster, Cluster,",
+             has a default only if spec.database is one of: postgresql, MariaDB, PerconaPGCluster,",
         ),
     ] {
         let found = validate_probe(database, "sql", sql);
