@@ -91,8 +91,12 @@ impl Departure {
             Manner::Fence | Manner::ScaleDown { .. } => true,
         };
 
+        // An eviction that is held up names only its pod. It can take the replacement, while the rollout is at the next.
+        let outruns_removal =
+            self.is_rollout() && self.members.iter().any(|member| database.is_reserved(*member));
+
         let mut cases: Vec<Vec<PodId>> = Vec::new();
-        if database.is_rolling_out() && meets_rollout {
+        if (database.is_rolling_out() && meets_rollout) || outruns_removal {
             let may_be_next =
                 |member: &&PodId| health.is_up(**member) && !database.is_primary(**member);
             for next in staying.iter().filter(may_be_next) {
