@@ -28,6 +28,8 @@ struct Taken {
     rollouts: Vec<String>,
     archives: Vec<ArchiveClaim>,
     quorums: Vec<QuorumBefore>,
+    /// Names of the pods that a scale-down takes. A rollout stops waiting for them, also if they are down.
+    leaving: Vec<String>,
 }
 
 /// The quorum of a database before a scale-down whose members keep their votes, and leave no claim. Once their pods
@@ -99,6 +101,9 @@ pub(crate) fn reserve_update(
 
         for pod in departure.members.iter().map(|member| inventory.pod(*member)) {
             name.extend([if starts_rollout { ", rolls out from " } else { ", stops " }, &pod.name]);
+            if matches!(departure.manner, Manner::ScaleDown { .. }) {
+                taken.leaving.push(pod.name.to_string());
+            }
             taken.members.push(Member { name: pod.name.to_string(), created: pod.created });
         }
     }
@@ -159,6 +164,13 @@ impl Reservation {
         for Member { name, created } in taken.members {
             if let Some(pod) = still_running(inventory, &self.holder().namespace, &name, created) {
                 inventory.mark_reserved(pod);
+            }
+        }
+
+        for name in &taken.leaving {
+            // One that works is reserved.
+            if let Some(pod) = inventory.find_pod(&self.holder().namespace, name) {
+                inventory.mark_leaving_if_down(pod);
             }
         }
 

@@ -121,6 +121,21 @@ impl Inventory {
         }
     }
 
+    /// Counts a pod that is down, and not just reserved, as beyond the size of its StatefulSet.
+    pub(crate) fn mark_leaving_if_down(&mut self, pod: PodId) {
+        if self.pod(pod).healthy {
+            return;
+        }
+
+        let id = self.pod(pod).group;
+        let group = self.contents_of_mut(id).groups.get_mut(id.position());
+        if let Some(database) = group.and_then(|group| group.database.as_mut())
+            && !database.replication.reserved.contains(&pod)
+        {
+            database.replication.leaving.push(pod);
+        }
+    }
+
     /// Counts the `votes` that a database had before a scale-down took these `members`.
     pub(crate) fn mark_scaled_down(&mut self, id: GroupId, votes: u32, members: &[String]) {
         let group = self.group(id);
