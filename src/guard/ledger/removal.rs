@@ -26,6 +26,12 @@ pub(crate) const REMOVAL_TIMEOUT: Duration = Duration::from_secs(45);
 /// Kind of the holder for a pod, however that is removed. A Pod would be read as a workload.
 const EVICTION: &str = "Eviction";
 
+/// Key in the holder's spec. The eviction names no UID, so it takes whichever pod has the name when it is carried out.
+const BY_NAME: &str = "byName";
+/// Key in the holder's spec. Another request for the pod was admitted while this eviction may have been held up, so
+/// the end of the pod does not show that this one is over.
+const OVERTAKEN: &str = "overtaken";
+
 /// Returns the reservation for a request that removes a pod or a claim of a database, and that database.
 pub(crate) fn reserve_removal(
     request: &Request,
@@ -42,7 +48,11 @@ pub(crate) fn reserve_removal(
         let pod = inventory.pod(inventory.find_pod(namespace, name)?);
         let created = request.old_object.as_ref().and_then(creation_time).or(pod.created);
         let metadata = json!({"namespace": namespace, "name": name, "creationTimestamp": created});
-        (json!({"apiVersion": "policy/v1", "kind": EVICTION, "metadata": metadata}), pod.group)
+        let mut holder = json!({"apiVersion": "policy/v1", "kind": EVICTION, "metadata": metadata});
+        if evicts_by_name(request) {
+            holder["spec"] = json!({BY_NAME: true});
+        }
+        (holder, pod.group)
     } else {
         let claim = request.old_object.as_ref().filter(|old| {
             old.is("", CLAIM) && request.operation == Operation::Delete && verdict.passed.is_none()
@@ -62,6 +72,12 @@ pub(crate) fn reserve_removal(
         pods: Vec::new(),
     };
     Some((reservation, group))
+}
+
+fn evicts_by_name(request: &Request) -> bool {
+    let eviction = request.object.as_ref().filter(|object| object.is("policy", EVICTION));
+    eviction
+        .is_some_and(|eviction| eviction.at(&["deleteOptions", "preconditions", "uid"]).is_none())
 }
 
 fn creation_time(object: &Object) -> Option<Timestamp> {
@@ -137,10 +153,38 @@ impl Reservation {
         })
     }
 
-    /// Returns the pod that is being removed, while an inventory shows neither that nor its replacement.
+    fn has_flag(&self, key: &str) -> bool {
+        self.object.value()["spec"][key] == true
+    }
+
+    /// Returns what must stay of this reservation when `new`, for the same pod, replaces it.
+    pub(super) fn overtaken_by(&self, new: &Self) -> Option<Self> {
+        if self.has_flag(OVERTAKEN) {
+            return Some(self.clone());
+        }
+        // If the pod is a newer one, nothing but this eviction has removed the earlier one.
+        if !self.has_flag(BY_NAME) || creation_time(&self.object) != creation_time(&new.object) {
+            return None;
+        }
+
+        let mut holder = self.object.value().clone();
+        holder["spec"][OVERTAKEN] = true.into();
+        Some(Self { object: Object::new(holder).ok()?, ..self.clone() })
+    }
+
+    /// Returns the pod that the request can still take.
     fn unseen_pod(&self, inventory: &Inventory) -> Option<PodId> {
         let holder = Some(self.holder()).filter(|holder| holder.kind == EVICTION)?;
-        still_running(inventory, &holder.namespace, &holder.name, creation_time(&self.object))
+        let created = creation_time(&self.object);
+        if !self.has_flag(BY_NAME) {
+            return still_running(inventory, &holder.namespace, &holder.name, created);
+        }
+
+        // A pod that is down for another reason may be back before its eviction is carried out.
+        let id = inventory.find_pod(&holder.namespace, &holder.name)?;
+        let pod = inventory.pod(id);
+        let is_same_pod = pod.created <= created && !pod.is_terminating();
+        (is_same_pod || self.has_flag(OVERTAKEN)).then_some(id)
     }
 
     /// Whether it is the removal of a pod that an inventory shows already.

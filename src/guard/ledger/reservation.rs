@@ -223,9 +223,12 @@ impl Ledger {
 
     /// Adds a reservation, replacing any that it supersedes. Otherwise a retry would be denied
     /// because of its own earlier attempt, whose response was lost or whose object was never
-    /// persisted.
+    /// persisted. Only the latest eviction that may still be under way stays.
     pub fn insert(&mut self, new: Reservation) {
-        self.reservations.retain(|it| !it.is_superseded_by(&new));
+        let superseded = self.reservations.extract_if(.., |earlier| earlier.is_superseded_by(&new));
+        let overtaken = superseded.filter_map(|earlier| earlier.overtaken_by(&new)).last();
+
+        self.reservations.extend(overtaken);
         self.reservations.push(new);
     }
 

@@ -103,9 +103,13 @@ fn waits_for_members(change: &Change<'_>, affected: Affected<'_>) -> bool {
     let ordinals = deletion::ordinals(new, 0);
     let members = change.members_of(affected.database.group);
 
-    let pods = members.iter().map(|member| change.inventory.pod(*member));
-    let wanted = pods.filter(|pod| pod.ordinal().is_some_and(|number| ordinals.contains(&number)));
-    let ready = wanted.filter(|pod| pod.is_ready()).count();
+    // A reserved member may be Ready for a while before it goes.
+    let may_be_ready = |member: &&PodId| {
+        let pod = change.inventory.pod(**member);
+        pod.ordinal().is_some_and(|number| ordinals.contains(&number))
+            && (pod.is_ready() || affected.database.is_reserved(**member))
+    };
+    let ready = members.iter().filter(may_be_ready).count();
 
     ready < ordinals.len() && !is_parallel(new)
 }

@@ -264,6 +264,31 @@ async fn first_member_of_a_rollout_is_not_evicted_while_it_runs() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn eviction_that_another_has_overtaken_still_counts_for_the_replacement() {
+    let mut simulation = Simulation::of(Cluster::new(3, false), fastrand::Rng::with_seed(1), 1);
+
+    // Another webhook holds the first eviction up, and the second is carried out.
+    for _ in 0..2 {
+        let verdict = simulation.ask(Action::Evict(1)).await.unwrap();
+        assert_eq!(verdict.decision, Decision::Allow);
+    }
+    simulation.cluster.carry_out(Action::Evict(1));
+
+    // By now the replacement is Ready in every cache.
+    for _ in 0..20 {
+        simulation.step().await;
+    }
+    for action in [Action::Evict(0), Action::Restart] {
+        assert!(!is_called_safe(&simulation.ask(action).await.unwrap()), "{action:?}");
+    }
+
+    for _ in 0..30 {
+        simulation.step().await;
+    }
+    assert!(is_called_safe(&simulation.ask(Action::Evict(0)).await.unwrap()));
+}
+
+#[tokio::test(start_paused = true)]
 async fn every_drain_of_a_healthy_database_ends() {
     for seed in seeds(10) {
         let mut simulation = Simulation::new(seed);
