@@ -36,14 +36,15 @@ class Stage:
         self.cluster = system.cluster
         self.namespace = system.namespace
         self.reference = f"{system.namespace}/{NAME}"
-        self._paths = [f"/tmp/{system.namespace}-{index}" for index in range(VOLUMES)]
+        self._paths: list[str] = []
 
     def create(self) -> None:
         system = self.system
         self.cluster.kubectl("create", "namespace", self.namespace)
         self.cluster.label_for_runs(self.namespace)
         system.kubectl("create", "configmap", "pods", f"--from-file={E2E / 'pods'}")
-        self._create_volumes()
+        self._create_storage_class()
+        self.add_volumes(VOLUMES)
         system.prepare()
         if Limit.NO_BACKUP not in system.limits:
             self._create_backup_defaults()
@@ -53,9 +54,11 @@ class Stage:
         system.initialize()
         self.start_client()
 
-    def _create_volumes(self) -> None:
+    def add_volumes(self, count: int) -> None:
         """The data of a volume under /tmp is really deleted with its claim, unless firebreak keeps the volume."""
-        self.system.node.run("install", "--directory", "--mode=777", *self._paths)
+        paths = [f"/tmp/{self.namespace}-{time.time():.0f}-{index}" for index in range(count)]
+        self._paths += paths
+        self.system.node.run("install", "--directory", "--mode=777", *paths)
         on_node = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": [NODE]}]}
         spec = {
             "storageClassName": self.namespace,
@@ -71,15 +74,18 @@ class Stage:
                 "metadata": {"name": path.removeprefix("/tmp/"), "labels": {"scenario": self.namespace}},
                 "spec": spec | {"hostPath": {"path": path}},
             }
-            for path in self._paths
+            for path in paths
         ]
+        self.cluster.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all(volumes))
+
+    def _create_storage_class(self) -> None:
         storage_class = {
             "apiVersion": "storage.k8s.io/v1",
             "kind": "StorageClass",
             "metadata": {"name": self.namespace, "labels": {"scenario": self.namespace}},
             "provisioner": "kubernetes.io/no-provisioner",
         }
-        self.cluster.kubectl("create", "--filename=-", stdin=yaml.safe_dump_all([storage_class, *volumes]))
+        self.cluster.kubectl("create", "--filename=-", stdin=yaml.safe_dump(storage_class))
 
     def _create_backup_defaults(self) -> None:
         system = self.system

@@ -15,7 +15,7 @@ import pytest
 from conformance.audit import seconds
 from conformance.cluster import Cluster
 from conformance.drills import storage
-from conformance.operators.database import NAME, SIZE, View, reasons
+from conformance.operators.database import NAME, SIZE, View, failed_open, reasons
 from conformance.operators.stage import AGREEMENT_SECONDS, NODE, Stage, staged, tools_of
 from conformance.operators.system import Limit, System
 from conformance.operators.systems import discover
@@ -165,6 +165,7 @@ def test_rollout(stage: Stage, system: System, results: Results) -> None:
 
     until("the operator to act", lambda: before != set(system.uids().values()), timeout=300, interval=2)
     until("every pod to be replaced", is_rolled_out, timeout=600, interval=3)
+    assert not all(map(failed_open, system.pod_deletions(since))), "firebreak judged none of the deletions"
     results.add(f"{system.name}: after a rollout", *stage.agree("rolled-out", stage.settle()))
 
 

@@ -94,6 +94,11 @@ class MariaDbReplication(MariaDb):
     def switch_over(self, member: str) -> None:
         self.kubectl(*self.patch({"replication": {"primary": {"podIndex": int(member.removeprefix(f"{NAME}-"))}}}))
 
+    def scale(self, size: int) -> Request:
+        """A new replica starts from a backup, for which the operator needs a template. The injected one serves."""
+        source = {"physicalBackupTemplateRef": {"name": f"{NAME}-fb-daily"}}
+        return self.patch({"replicas": size, "replication": {"replica": {"bootstrapFrom": source}}})
+
     @contextmanager
     def replication_broken(self) -> Iterator[None]:
         """Locks both replicas out."""

@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T14:28:28Z'
+  creationTimestamp: '2027-01-08T17:11:24Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-mariadb-replication
   name: scenario-mariadb-replication
-  resourceVersion: '10216'
-  uid: 1f6aaf3c-a3c1-449d-bf92-9b145b9929fb
+  resourceVersion: '770'
+  uid: 78b73d19-f6e7-4c14-ba4f-904ac086aaea
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T13:49:32Z'
+  creationTimestamp: '2027-01-08T17:09:15Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '14368'
-  uid: 2c2beca3-47f3-436f-a658-ce88c4185ac8
+  resourceVersion: '5142'
+  uid: e4ccffc4-44fc-4288-8a22-f7553c753ade
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T14:46:36Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:25:14Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T14:46:36Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:25:14Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T14:46:36Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:25:14Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T14:46:36Z'
-    lastTransitionTime: '2027-01-08T13:49:33Z'
+  - lastHeartbeatTime: '2027-01-08T17:25:14Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T14:28:29Z'
+  creationTimestamp: '2027-01-08T17:11:27Z'
   labels:
     scenario: scenario-mariadb-replication
   name: scenario-mariadb-replication
-  resourceVersion: '10221'
-  uid: 10cf8250-0a08-4e45-af78-a86596b6bde3
+  resourceVersion: '780'
+  uid: 7e779563-0b45-4e08-aab6-fb8ce6aa2acf
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,102 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:28:30Z'
+  creationTimestamp: '2027-01-08T17:11:28Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-11
-  resourceVersion: '14526'
-  uid: 344efab1-4409-43df-bb4f-b435f2097c44
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: storage-orders-0
-    namespace: scenario-mariadb-replication
-    resourceVersion: '14524'
-    uid: ec87537a-5137-4eeb-898e-1e7048b2c628
-  hostPath:
-    path: /tmp/scenario-mariadb-replication-11
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-mariadb-replication
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:08Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:28:30Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-17
-  resourceVersion: '14546'
-  uid: 71aca9e6-4127-4a53-a1f3-a33567d85b3a
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: storage-orders-2
-    namespace: scenario-mariadb-replication
-    resourceVersion: '14544'
-    uid: fc96b6cf-a872-4661-a0e9-89000bdf61a9
-  hostPath:
-    path: /tmp/scenario-mariadb-replication-17
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-mariadb-replication
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:09Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:28:30Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-8
-  resourceVersion: '14536'
-  uid: 510823eb-fc37-4031-9ec7-6980f0d2fd7a
+  name: scenario-mariadb-replication-13
+  resourceVersion: '5600'
+  uid: 4740c725-e220-4799-b9b1-d91465aba07f
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: storage-orders-1
     namespace: scenario-mariadb-replication
-    resourceVersion: '14534'
-    uid: b4e882f3-55e3-467d-a780-c709019477c2
+    resourceVersion: '5598'
+    uid: a6407665-d0b6-4d6e-bdf0-110d1e4ccb76
   hostPath:
-    path: /tmp/scenario-mariadb-replication-8
+    path: /tmp/scenario-mariadb-replication-13
     type: ''
   nodeAffinity:
     required:
@@ -200,13 +112,145 @@ spec:
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:09Z'
+  lastPhaseTransitionTime: '2027-01-08T17:28:10Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:11:29Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-mariadb-replication
+  name: scenario-mariadb-replication-19
+  resourceVersion: '3617'
+  uid: e612742b-2235-423d-9a38-28714edaee44
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: storage-orders-3
+    namespace: scenario-mariadb-replication
+    resourceVersion: '2933'
+    uid: 64fee267-f4d0-4fd6-9d2a-2e8434b51b8e
+  hostPath:
+    path: /tmp/scenario-mariadb-replication-19
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-mariadb-replication
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:19:39Z'
+  phase: Released
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:11:28Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-mariadb-replication
+  name: scenario-mariadb-replication-2
+  resourceVersion: '5591'
+  uid: 9d21889c-de99-4020-90e4-9aa1a60ba677
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: storage-orders-0
+    namespace: scenario-mariadb-replication
+    resourceVersion: '5589'
+    uid: 3e672c5f-3d41-4e1f-9f51-940eb048ca43
+  hostPath:
+    path: /tmp/scenario-mariadb-replication-2
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-mariadb-replication
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:28:09Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:11:28Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-mariadb-replication
+  name: scenario-mariadb-replication-6
+  resourceVersion: '5611'
+  uid: c6c4251e-94a0-40f6-9da2-967cd1142303
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: storage-orders-2
+    namespace: scenario-mariadb-replication
+    resourceVersion: '5609'
+    uid: bf221e2b-7f9f-43c4-af1d-eefacf793a6d
+  hostPath:
+    path: /tmp/scenario-mariadb-replication-6
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-mariadb-replication
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:28:11Z'
   phase: Bound
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Database
 metadata:
-  creationTimestamp: '2027-01-08T14:49:35Z'
+  creationTimestamp: '2027-01-08T17:28:45Z'
   finalizers:
   - database.k8s.mariadb.com/finalizer
   generation: 1
@@ -218,9 +262,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14854'
-  uid: c09b4b99-e17b-4f84-a000-7e6591c84e82
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5854'
+  uid: 214247e3-ad78-4464-a591-3f5cfcf17cdf
 spec:
   characterSet: utf8
   collate: utf8_general_ci
@@ -231,7 +275,7 @@ spec:
   name: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:35Z'
+  - lastTransitionTime: '2027-01-08T17:28:46Z'
     message: Created
     reason: Created
     status: 'True'
@@ -240,7 +284,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Grant
 metadata:
-  creationTimestamp: '2027-01-08T14:49:36Z'
+  creationTimestamp: '2027-01-08T17:28:48Z'
   finalizers:
   - grant.k8s.mariadb.com/finalizer
   generation: 1
@@ -252,9 +296,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14861'
-  uid: 9c09ff6d-93c5-45bd-b6a0-214f85cdb413
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5862'
+  uid: a763b0f0-5620-4d5b-aba1-ae0e84226418
 spec:
   cleanupPolicy: Skip
   database: mysql
@@ -272,7 +316,7 @@ spec:
   username: mariadb.sys
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:36Z'
+  - lastTransitionTime: '2027-01-08T17:28:48Z'
     message: Created
     reason: Created
     status: 'True'
@@ -285,7 +329,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Grant
 metadata:
-  creationTimestamp: '2027-01-08T14:49:37Z'
+  creationTimestamp: '2027-01-08T17:28:55Z'
   finalizers:
   - grant.k8s.mariadb.com/finalizer
   generation: 1
@@ -297,9 +341,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14871'
-  uid: e10e9597-e5bc-4f27-b8ac-8b66123b621d
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5899'
+  uid: f0cdde10-0f76-4852-97c5-f87ef1c97706
 spec:
   database: app
   grantOption: false
@@ -314,7 +358,7 @@ spec:
   username: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:37Z'
+  - lastTransitionTime: '2027-01-08T17:28:56Z'
     message: Created
     reason: Created
     status: 'True'
@@ -326,12 +370,12 @@ apiVersion: k8s.mariadb.com/v1alpha1
 kind: MariaDB
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T14:49:11Z'
+  creationTimestamp: '2027-01-08T17:28:13Z'
   generation: 2
   name: orders
   namespace: scenario-mariadb-replication
-  resourceVersion: '15149'
-  uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
+  resourceVersion: '6017'
+  uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
 spec:
   database: app
   image: mariadb:10.11.19
@@ -359,7 +403,7 @@ spec:
     primary:
       autoFailover: true
       autoFailoverDelay: 0s
-      podIndex: 0
+      podIndex: 2
     replica:
       gtid: CurrentPos
       replPasswordSecretKeyRef:
@@ -403,31 +447,31 @@ spec:
   username: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:35Z'
+  - lastTransitionTime: '2027-01-08T17:28:44Z'
     message: Running
     reason: StatefulSetReady
     status: 'True'
     type: Ready
-  - lastTransitionTime: '2027-01-08T14:49:13Z'
+  - lastTransitionTime: '2027-01-08T17:28:17Z'
     message: Updated
     reason: Updated
     status: 'True'
     type: Updated
-  - lastTransitionTime: '2027-01-08T14:49:34Z'
+  - lastTransitionTime: '2027-01-08T17:28:43Z'
     message: Replication configured
     reason: ReplicationConfigured
     status: 'True'
     type: ReplicationConfigured
-  currentPrimary: orders-0
-  currentPrimaryPodIndex: 0
+  currentPrimary: orders-2
+  currentPrimaryPodIndex: 2
   defaultVersion: '10.11'
   replicas: 3
   replication:
     replicas:
-      orders-1:
-        gtidCurrentPos: 0-10-8071
-        gtidIOPos: 0-10-8071
-        lastErrorTransitionTime: '2027-01-08T14:49:35Z'
+      orders-0:
+        gtidCurrentPos: 0-12-8049
+        gtidIOPos: 0-12-8049
+        lastErrorTransitionTime: '2027-01-08T17:28:44Z'
         lastIOErrno: 0
         lastIOError: ''
         lastSQLErrno: 0
@@ -436,10 +480,10 @@ status:
         slaveIORunning: true
         slaveSQLRunning: true
         usingGtid: Current_Pos
-      orders-2:
-        gtidCurrentPos: 0-10-8071
-        gtidIOPos: 0-10-8071
-        lastErrorTransitionTime: '2027-01-08T14:49:35Z'
+      orders-1:
+        gtidCurrentPos: 0-12-8050
+        gtidIOPos: 0-12-8050
+        lastErrorTransitionTime: '2027-01-08T17:28:44Z'
         lastIOErrno: 0
         lastIOError: ''
         lastSQLErrno: 0
@@ -449,33 +493,33 @@ status:
         slaveSQLRunning: true
         usingGtid: Current_Pos
     roles:
-      orders-0: Primary
+      orders-0: Replica
       orders-1: Replica
-      orders-2: Replica
-  rootPasswordHash: f0be22c3555cf4250f53d402e95902d1f5b2ce5322b6ba65f9774d32ade27ec8
+      orders-2: Primary
+  rootPasswordHash: 331253978164ed6a6164c069127bb3c55f3010cd5afd5af61b21037d3f3ffa29
   tls:
     caBundle:
     - issuer: CN=orders-ca
-      notAfter: '2030-01-07T14:49:12Z'
-      notBefore: '2027-01-08T13:49:12Z'
+      notAfter: '2030-01-07T17:28:14Z'
+      notBefore: '2027-01-08T16:28:14Z'
       subject: CN=orders-ca
     clientCert:
       issuer: CN=orders-ca
-      notAfter: '2027-04-08T14:49:12Z'
-      notBefore: '2027-01-08T13:49:12Z'
+      notAfter: '2027-04-08T17:28:14Z'
+      notBefore: '2027-01-08T16:28:14Z'
       subject: CN=orders-client
     serverCert:
       issuer: CN=orders-ca
-      notAfter: '2027-04-08T14:49:12Z'
-      notBefore: '2027-01-08T13:49:12Z'
+      notAfter: '2027-04-08T17:28:14Z'
+      notBefore: '2027-01-08T16:28:14Z'
       subject: CN=orders.scenario-mariadb-replication.svc.cluster.local
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: PhysicalBackup
 metadata:
   annotations:
-    firebreak.dev/written: '{"compression":"gzip","mariaDbRef":{"name":"orders"},"maxRetention":"168h","schedule":{"cron":"0 2 * * *","immediate":true},"storage":{"s3":{"accessKeyIdSecretKeyRef":{"key":"AWS_ACCESS_KEY_ID","name":"backup-credentials"},"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8333","prefix":"scenario-mariadb-replication/orders/20270108-f56f1990/daily","region":"us-east-1","secretAccessKeySecretKeyRef":{"key":"AWS_SECRET_ACCESS_KEY","name":"backup-credentials"}}},"target":"PreferReplica"}'
-  creationTimestamp: '2027-01-08T14:49:11Z'
+    firebreak.dev/written: '{"compression":"gzip","mariaDbRef":{"name":"orders"},"maxRetention":"168h","schedule":{"cron":"0 5 * * *","immediate":true},"storage":{"s3":{"accessKeyIdSecretKeyRef":{"key":"AWS_ACCESS_KEY_ID","name":"backup-credentials"},"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8333","prefix":"scenario-mariadb-replication/orders/20270108-3b13a0ba/daily","region":"us-east-1","secretAccessKeySecretKeyRef":{"key":"AWS_SECRET_ACCESS_KEY","name":"backup-credentials"}}},"target":"PreferReplica"}'
+  creationTimestamp: '2027-01-08T17:28:13Z'
   generation: 2
   labels:
     app.kubernetes.io/managed-by: firebreak
@@ -487,9 +531,9 @@ metadata:
     controller: false
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14984'
-  uid: 8c7cf2a9-7891-45b0-b2a7-e8305369c214
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5938'
+  uid: 66ea572c-2b7a-4fd4-91d9-99ecfbf2f776
 spec:
   backoffLimit: 5
   compression: gzip
@@ -501,7 +545,7 @@ spec:
   maxRetention: 168h
   restartPolicy: OnFailure
   schedule:
-    cron: 0 2 * * *
+    cron: 0 5 * * *
     immediate: true
     suspend: false
   serviceAccountName: orders-fb-daily
@@ -512,7 +556,7 @@ spec:
         name: backup-credentials
       bucket: backups
       endpoint: s3.s3.svc.cluster.local:8333
-      prefix: scenario-mariadb-replication/orders/20270108-f56f1990/daily
+      prefix: scenario-mariadb-replication/orders/20270108-3b13a0ba/daily
       region: us-east-1
       secretAccessKeySecretKeyRef:
         key: AWS_SECRET_ACCESS_KEY
@@ -522,18 +566,18 @@ spec:
   timeout: 1h0m0s
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:52Z'
+  - lastTransitionTime: '2027-01-08T17:29:06Z'
     message: Success
     reason: JobComplete
     status: 'True'
     type: Complete
-  lastScheduleCheckTime: '2027-01-08T14:49:37Z'
-  lastScheduleTime: '2027-01-08T14:49:37Z'
+  lastScheduleCheckTime: '2027-01-08T17:28:46Z'
+  lastScheduleTime: '2027-01-08T17:28:46Z'
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: User
 metadata:
-  creationTimestamp: '2027-01-08T14:49:35Z'
+  creationTimestamp: '2027-01-08T17:28:45Z'
   finalizers:
   - user.k8s.mariadb.com/finalizer
   generation: 1
@@ -545,9 +589,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14855'
-  uid: 41c12f84-4b13-42cb-b8bd-07e4a01bec78
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5851'
+  uid: b4cefabf-9a5e-489e-b625-c4df419ed54f
 spec:
   cleanupPolicy: Skip
   host: localhost
@@ -560,7 +604,7 @@ spec:
   passwordPlugin: {}
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:35Z'
+  - lastTransitionTime: '2027-01-08T17:28:45Z'
     message: Created
     reason: Created
     status: 'True'
@@ -569,7 +613,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: User
 metadata:
-  creationTimestamp: '2027-01-08T14:49:36Z'
+  creationTimestamp: '2027-01-08T17:28:50Z'
   finalizers:
   - user.k8s.mariadb.com/finalizer
   generation: 1
@@ -581,9 +625,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14866'
-  uid: 6c5c5767-23ae-4ccb-86ab-1f87cbcc48bd
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5870'
+  uid: 242e303b-cf87-49dd-bc5d-367d5e8905ee
 spec:
   host: '%'
   mariaDbRef:
@@ -598,7 +642,7 @@ spec:
     name: orders-password
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:36Z'
+  - lastTransitionTime: '2027-01-08T17:28:51Z'
     message: Created
     reason: Created
     status: 'True'
@@ -610,7 +654,7 @@ metadata:
   annotations:
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   generation: 1
   name: orders
   namespace: scenario-mariadb-replication
@@ -620,9 +664,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14805'
-  uid: 4dd1edad-2170-4464-80c9-a1505880589e
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5807'
+  uid: 0e90a298-020f-48ac-bf52-1c26551520af
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Delete
@@ -638,12 +682,12 @@ spec:
   template:
     metadata:
       annotations:
-        k8s.mariadb.com/ca: 0b795e82ab0afe27f476501c741566effbc373a3578c589e088b28019393d921
-        k8s.mariadb.com/client-cert: c4e7373aaedf81a7b5e662b1ba6a62da5de009e53ed70f8baa36669ed61bd2c5
+        k8s.mariadb.com/ca: 9bd31e5b321f93146ed408df64b96e508984e433d635d2ae394ee0a66b7631aa
+        k8s.mariadb.com/client-cert: 0018bbe08f154aa192cd5c97b743fee2c6f0f6b0ccc1c446092f5c931d17cd69
         k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
         k8s.mariadb.com/mariadb: orders
         k8s.mariadb.com/replication: ''
-        k8s.mariadb.com/server-cert: 523c14e4314543f159345bab61b808fb500b426484edcfd9c5c207bef1fc32e5
+        k8s.mariadb.com/server-cert: ec882189a92169fec0bc82ea9b9290341bcbb8437ab0ef24d1ed5e992a44a3c7
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: mariadb
@@ -1018,11 +1062,11 @@ status:
   availableReplicas: 3
   collisionCount: 0
   currentReplicas: 3
-  currentRevision: orders-7974567b96
+  currentRevision: orders-655ddf89bb
   observedGeneration: 1
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-7974567b96
+  updateRevision: orders-655ddf89bb
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -1030,12 +1074,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T14:30:06Z'
+  creationTimestamp: '2027-01-08T17:12:49Z'
   generation: 1
   name: client
   namespace: scenario-mariadb-replication
-  resourceVersion: '10859'
-  uid: bae11b07-f153-47d5-9ee2-e5c8e71c8239
+  resourceVersion: '1864'
+  uid: e89843cb-c31a-4bec-b329-cd07f8263663
 spec:
   containers:
   - command:
@@ -1043,7 +1087,7 @@ spec:
     - /pods/writer.py
     - mariadb
     - orders-primary
-    - '941859800'
+    - '942836700'
     env:
     - name: PGPASSWORD
       valueFrom:
@@ -1089,27 +1133,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:30:08Z'
+    lastTransitionTime: '2027-01-08T17:12:51Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:30:06Z'
+    lastTransitionTime: '2027-01-08T17:12:49Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:30:08Z'
+    lastTransitionTime: '2027-01-08T17:12:51Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:30:08Z'
+    lastTransitionTime: '2027-01-08T17:12:51Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:30:06Z'
+    lastTransitionTime: '2027-01-08T17:12:49Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1125,36 +1169,36 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:30:07Z'
+        startedAt: '2027-01-08T17:12:50Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.64
+  podIP: 10.244.0.19
   qosClass: Burstable
-  startTime: '2027-01-08T14:30:06Z'
+  startTime: '2027-01-08T17:12:49Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: 0b795e82ab0afe27f476501c741566effbc373a3578c589e088b28019393d921
-    k8s.mariadb.com/client-cert: c4e7373aaedf81a7b5e662b1ba6a62da5de009e53ed70f8baa36669ed61bd2c5
+    k8s.mariadb.com/ca: 9bd31e5b321f93146ed408df64b96e508984e433d635d2ae394ee0a66b7631aa
+    k8s.mariadb.com/client-cert: 0018bbe08f154aa192cd5c97b743fee2c6f0f6b0ccc1c446092f5c931d17cd69
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 523c14e4314543f159345bab61b808fb500b426484edcfd9c5c207bef1fc32e5
-  creationTimestamp: '2027-01-08T14:49:12Z'
+    k8s.mariadb.com/server-cert: ec882189a92169fec0bc82ea9b9290341bcbb8437ab0ef24d1ed5e992a44a3c7
+  creationTimestamp: '2027-01-08T17:28:14Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-7974567b96
-    k8s.mariadb.com/role: primary
+    controller-revision-hash: orders-655ddf89bb
+    k8s.mariadb.com/role: replica
     statefulset.kubernetes.io/pod-name: orders-0
   name: orders-0
   namespace: scenario-mariadb-replication
@@ -1164,9 +1208,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 4dd1edad-2170-4464-80c9-a1505880589e
-  resourceVersion: '14844'
-  uid: 7a3b4c26-5263-43f2-9c2c-8cac0a8a4ef2
+    uid: 0e90a298-020f-48ac-bf52-1c26551520af
+  resourceVersion: '5834'
+  uid: a18d9110-3367-4c8c-a779-45fdb820160f
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1534,27 +1578,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:15Z'
+    lastTransitionTime: '2027-01-08T17:28:18Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:16Z'
+    lastTransitionTime: '2027-01-08T17:28:21Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:23Z'
+    lastTransitionTime: '2027-01-08T17:28:31Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:23Z'
+    lastTransitionTime: '2027-01-08T17:28:31Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:12Z'
+    lastTransitionTime: '2027-01-08T17:28:14Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1568,7 +1612,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:17Z'
+        startedAt: '2027-01-08T17:28:23Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1589,7 +1633,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:16Z'
+        startedAt: '2027-01-08T17:28:22Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1613,9 +1657,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:15Z'
+        finishedAt: '2027-01-08T17:28:20Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:14Z'
+        startedAt: '2027-01-08T17:28:18Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1629,28 +1673,28 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.75
+  podIP: 10.244.0.34
   qosClass: BestEffort
-  startTime: '2027-01-08T14:49:12Z'
+  startTime: '2027-01-08T17:28:15Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: 0b795e82ab0afe27f476501c741566effbc373a3578c589e088b28019393d921
-    k8s.mariadb.com/client-cert: c4e7373aaedf81a7b5e662b1ba6a62da5de009e53ed70f8baa36669ed61bd2c5
+    k8s.mariadb.com/ca: 9bd31e5b321f93146ed408df64b96e508984e433d635d2ae394ee0a66b7631aa
+    k8s.mariadb.com/client-cert: 0018bbe08f154aa192cd5c97b743fee2c6f0f6b0ccc1c446092f5c931d17cd69
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 523c14e4314543f159345bab61b808fb500b426484edcfd9c5c207bef1fc32e5
-  creationTimestamp: '2027-01-08T14:49:12Z'
+    k8s.mariadb.com/server-cert: ec882189a92169fec0bc82ea9b9290341bcbb8437ab0ef24d1ed5e992a44a3c7
+  creationTimestamp: '2027-01-08T17:28:15Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-7974567b96
+    controller-revision-hash: orders-655ddf89bb
     k8s.mariadb.com/role: replica
     statefulset.kubernetes.io/pod-name: orders-1
   name: orders-1
@@ -1661,9 +1705,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 4dd1edad-2170-4464-80c9-a1505880589e
-  resourceVersion: '14846'
-  uid: ee2c8524-0172-445e-ad09-df4066c4b14a
+    uid: 0e90a298-020f-48ac-bf52-1c26551520af
+  resourceVersion: '5837'
+  uid: f9a9a478-2c8c-47ba-9f59-7f87ce06d28f
 spec:
   automountServiceAccountToken: false
   containers:
@@ -2031,27 +2075,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:15Z'
+    lastTransitionTime: '2027-01-08T17:28:19Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:16Z'
+    lastTransitionTime: '2027-01-08T17:28:21Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:23Z'
+    lastTransitionTime: '2027-01-08T17:28:32Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:23Z'
+    lastTransitionTime: '2027-01-08T17:28:32Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:12Z'
+    lastTransitionTime: '2027-01-08T17:28:15Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2065,7 +2109,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:17Z'
+        startedAt: '2027-01-08T17:28:23Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2086,7 +2130,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:16Z'
+        startedAt: '2027-01-08T17:28:22Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2110,9 +2154,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:15Z'
+        finishedAt: '2027-01-08T17:28:21Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:14Z'
+        startedAt: '2027-01-08T17:28:19Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2126,29 +2170,29 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.77
+  podIP: 10.244.0.36
   qosClass: BestEffort
-  startTime: '2027-01-08T14:49:13Z'
+  startTime: '2027-01-08T17:28:15Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: 0b795e82ab0afe27f476501c741566effbc373a3578c589e088b28019393d921
-    k8s.mariadb.com/client-cert: c4e7373aaedf81a7b5e662b1ba6a62da5de009e53ed70f8baa36669ed61bd2c5
+    k8s.mariadb.com/ca: 9bd31e5b321f93146ed408df64b96e508984e433d635d2ae394ee0a66b7631aa
+    k8s.mariadb.com/client-cert: 0018bbe08f154aa192cd5c97b743fee2c6f0f6b0ccc1c446092f5c931d17cd69
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 523c14e4314543f159345bab61b808fb500b426484edcfd9c5c207bef1fc32e5
-  creationTimestamp: '2027-01-08T14:49:12Z'
+    k8s.mariadb.com/server-cert: ec882189a92169fec0bc82ea9b9290341bcbb8437ab0ef24d1ed5e992a44a3c7
+  creationTimestamp: '2027-01-08T17:28:15Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-7974567b96
-    k8s.mariadb.com/role: replica
+    controller-revision-hash: orders-655ddf89bb
+    k8s.mariadb.com/role: primary
     statefulset.kubernetes.io/pod-name: orders-2
   name: orders-2
   namespace: scenario-mariadb-replication
@@ -2158,9 +2202,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 4dd1edad-2170-4464-80c9-a1505880589e
-  resourceVersion: '14845'
-  uid: 2ab9adc9-0a54-4749-a82c-3bc7b8150f7f
+    uid: 0e90a298-020f-48ac-bf52-1c26551520af
+  resourceVersion: '5839'
+  uid: eaebd7d6-df09-4694-9ddd-0df07f4b4ae4
 spec:
   automountServiceAccountToken: false
   containers:
@@ -2528,27 +2572,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:15Z'
+    lastTransitionTime: '2027-01-08T17:28:18Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:16Z'
+    lastTransitionTime: '2027-01-08T17:28:21Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:23Z'
+    lastTransitionTime: '2027-01-08T17:28:31Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:23Z'
+    lastTransitionTime: '2027-01-08T17:28:31Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:12Z'
+    lastTransitionTime: '2027-01-08T17:28:15Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2562,7 +2606,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:17Z'
+        startedAt: '2027-01-08T17:28:23Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2583,7 +2627,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:16Z'
+        startedAt: '2027-01-08T17:28:22Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2607,9 +2651,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:15Z'
+        finishedAt: '2027-01-08T17:28:20Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:14Z'
+        startedAt: '2027-01-08T17:28:18Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2623,32 +2667,32 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.76
+  podIP: 10.244.0.35
   qosClass: BestEffort
-  startTime: '2027-01-08T14:49:13Z'
+  startTime: '2027-01-08T17:28:15Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T14:49:44Z'
-  generateName: orders-fb-daily-20270108144937-
+  creationTimestamp: '2027-01-08T17:28:52Z'
+  generateName: orders-fb-daily-20270108172846-
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-    batch.kubernetes.io/job-name: orders-fb-daily-20270108144937
-    controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-    job-name: orders-fb-daily-20270108144937
-  name: orders-fb-daily-20270108144937-lhbnq
+    batch.kubernetes.io/controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+    batch.kubernetes.io/job-name: orders-fb-daily-20270108172846
+    controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+    job-name: orders-fb-daily-20270108172846
+  name: orders-fb-daily-20270108172846-kb9lh
   namespace: scenario-mariadb-replication
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: orders-fb-daily-20270108144937
-    uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-  resourceVersion: '14980'
-  uid: 62349bf9-1456-49b3-a3c9-c78cbef2a677
+    name: orders-fb-daily-20270108172846
+    uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+  resourceVersion: '5934'
+  uid: 95ba7ae6-3c23-4ae3-8644-7b4d8a358c2c
 spec:
   affinity:
     podAffinity:
@@ -2656,7 +2700,7 @@ spec:
       - labelSelector:
           matchLabels:
             app.kubernetes.io/instance: orders
-            statefulset.kubernetes.io/pod-name: orders-1
+            statefulset.kubernetes.io/pod-name: orders-0
         topologyKey: kubernetes.io/hostname
   containers:
   - args:
@@ -2681,7 +2725,7 @@ spec:
     - --s3-region
     - us-east-1
     - --s3-prefix
-    - scenario-mariadb-replication/orders/20270108-f56f1990/daily
+    - scenario-mariadb-replication/orders/20270108-3b13a0ba/daily
     - --physical-backup-dir-path
     - /backup/full
     env:
@@ -2712,7 +2756,7 @@ spec:
   enableServiceLinks: true
   initContainers:
   - args:
-    - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108144937.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
+    - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108172846.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-0.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
     command:
     - bash
     - -c
@@ -2787,34 +2831,34 @@ spec:
           name: orders-server-cert
   - name: storage
     persistentVolumeClaim:
-      claimName: storage-orders-1
+      claimName: storage-orders-0
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:51Z'
+    lastTransitionTime: '2027-01-08T17:29:05Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:48Z'
+    lastTransitionTime: '2027-01-08T17:28:57Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:50Z'
+    lastTransitionTime: '2027-01-08T17:29:03Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:50Z'
+    lastTransitionTime: '2027-01-08T17:29:03Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:44Z'
+    lastTransitionTime: '2027-01-08T17:28:52Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2829,9 +2873,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:49Z'
+        finishedAt: '2027-01-08T17:29:02Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:48Z'
+        startedAt: '2027-01-08T17:28:58Z'
     volumeMounts:
     - mountPath: /backup
       name: backup
@@ -2851,9 +2895,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:47Z'
+        finishedAt: '2027-01-08T17:28:57Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:45Z'
+        startedAt: '2027-01-08T17:28:55Z'
     volumeMounts:
     - mountPath: /backup
       name: backup
@@ -2863,24 +2907,24 @@ status:
       name: storage
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.78
+  podIP: 10.244.0.37
   qosClass: BestEffort
-  startTime: '2027-01-08T14:49:44Z'
+  startTime: '2027-01-08T17:28:52Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: abffa971-559d-4dab-b8fb-952d587dc208
+    firebreak.dev/undeleted-from: de479d3b-fde2-4aff-b50f-d1f13e762338
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:08Z'
+  creationTimestamp: '2027-01-08T17:28:09Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
-    firebreak.dev/volume-created: '1799418510'
+    firebreak.dev/volume-created: '1799428288'
     pvc.k8s.mariadb.com/role: storage
   name: storage-orders-0
   namespace: scenario-mariadb-replication
@@ -2890,9 +2934,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 4dd1edad-2170-4464-80c9-a1505880589e
-  resourceVersion: '14589'
-  uid: ec87537a-5137-4eeb-898e-1e7048b2c628
+    uid: 0e90a298-020f-48ac-bf52-1c26551520af
+  resourceVersion: '5657'
+  uid: 3e672c5f-3d41-4e1f-9f51-940eb048ca43
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2901,7 +2945,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-11
+  volumeName: scenario-mariadb-replication-2
 status:
   accessModes:
   - ReadWriteOnce
@@ -2914,15 +2958,15 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: abffa971-559d-4dab-b8fb-952d587dc208
+    firebreak.dev/undeleted-from: de479d3b-fde2-4aff-b50f-d1f13e762338
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:09Z'
+  creationTimestamp: '2027-01-08T17:28:10Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
-    firebreak.dev/volume-created: '1799418510'
+    firebreak.dev/volume-created: '1799428288'
     pvc.k8s.mariadb.com/role: storage
   name: storage-orders-1
   namespace: scenario-mariadb-replication
@@ -2932,9 +2976,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 4dd1edad-2170-4464-80c9-a1505880589e
-  resourceVersion: '14600'
-  uid: b4e882f3-55e3-467d-a780-c709019477c2
+    uid: 0e90a298-020f-48ac-bf52-1c26551520af
+  resourceVersion: '5668'
+  uid: a6407665-d0b6-4d6e-bdf0-110d1e4ccb76
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2943,7 +2987,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-8
+  volumeName: scenario-mariadb-replication-13
 status:
   accessModes:
   - ReadWriteOnce
@@ -2956,15 +3000,15 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: abffa971-559d-4dab-b8fb-952d587dc208
+    firebreak.dev/undeleted-from: de479d3b-fde2-4aff-b50f-d1f13e762338
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:09Z'
+  creationTimestamp: '2027-01-08T17:28:11Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
-    firebreak.dev/volume-created: '1799418510'
+    firebreak.dev/volume-created: '1799428288'
     pvc.k8s.mariadb.com/role: storage
   name: storage-orders-2
   namespace: scenario-mariadb-replication
@@ -2974,9 +3018,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 4dd1edad-2170-4464-80c9-a1505880589e
-  resourceVersion: '14598'
-  uid: fc96b6cf-a872-4661-a0e9-89000bdf61a9
+    uid: 0e90a298-020f-48ac-bf52-1c26551520af
+  resourceVersion: '5673'
+  uid: bf221e2b-7f9f-43c4-af1d-eefacf793a6d
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2985,7 +3029,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-17
+  volumeName: scenario-mariadb-replication-6
 status:
   accessModes:
   - ReadWriteOnce
@@ -2996,7 +3040,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   name: orders
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3005,13 +3049,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14591'
-  uid: 06b94a40-bd34-45d6-bad4-5ba75e051cb0
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5656'
+  uid: f2f6828d-4117-4a4c-94ba-d0860daccb82
 spec:
-  clusterIP: 10.96.0.180
+  clusterIP: 10.96.0.190
   clusterIPs:
-  - 10.96.0.180
+  - 10.96.0.190
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3032,7 +3076,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   name: orders-internal
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3041,9 +3085,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14582'
-  uid: 6d2c170f-8f39-4132-8adc-51ad206ca455
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5648'
+  uid: 161e06c7-795f-40a7-83f5-bf5a8e09751b
 spec:
   clusterIP: None
   clusterIPs:
@@ -3077,7 +3121,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:49:13Z'
+  creationTimestamp: '2027-01-08T17:28:15Z'
   name: orders-primary
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3086,13 +3130,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14610'
-  uid: 6beebf6b-7d7a-453f-bb0d-8bf4330a90df
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5664'
+  uid: 786d9480-80bb-4595-8d6c-c1862b68e1f2
 spec:
-  clusterIP: 10.96.0.179
+  clusterIP: 10.96.0.67
   clusterIPs:
-  - 10.96.0.179
+  - 10.96.0.67
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3105,7 +3149,7 @@ spec:
   selector:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
-    statefulset.kubernetes.io/pod-name: orders-0
+    statefulset.kubernetes.io/pod-name: orders-2
   sessionAffinity: None
   type: ClusterIP
 status:
@@ -3114,7 +3158,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:49:13Z'
+  creationTimestamp: '2027-01-08T17:28:15Z'
   name: orders-secondary
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3123,13 +3167,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14617'
-  uid: 930c2c1a-98fe-4766-9d80-d8e391242f4e
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5676'
+  uid: bf8e396b-a9b6-4c43-b98e-c9dbdb5ec65f
 spec:
-  clusterIP: 10.96.0.29
+  clusterIP: 10.96.0.27
   clusterIPs:
-  - 10.96.0.29
+  - 10.96.0.27
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3147,7 +3191,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   generation: 1
   name: orders
   namespace: scenario-mariadb-replication
@@ -3157,9 +3201,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14800'
-  uid: 38cdb06f-d496-4f87-80d6-77b765d16935
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5805'
+  uid: 34f5e590-c5f3-4fa7-afcb-c71245997f58
 spec:
   minAvailable: 50%
   selector:
@@ -3168,7 +3212,7 @@ spec:
       app.kubernetes.io/name: mariadb
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:24Z'
+  - lastTransitionTime: '2027-01-08T17:28:32Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -3183,14 +3227,14 @@ status:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  creationTimestamp: '2027-01-08T14:49:44Z'
+  creationTimestamp: '2027-01-08T17:28:52Z'
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-    batch.kubernetes.io/job-name: orders-fb-daily-20270108144937
-    controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-    job-name: orders-fb-daily-20270108144937
-  name: orders-fb-daily-20270108144937
+    batch.kubernetes.io/controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+    batch.kubernetes.io/job-name: orders-fb-daily-20270108172846
+    controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+    job-name: orders-fb-daily-20270108172846
+  name: orders-fb-daily-20270108172846
   namespace: scenario-mariadb-replication
   ownerReferences:
   - apiVersion: k8s.mariadb.com/v1alpha1
@@ -3198,9 +3242,9 @@ metadata:
     controller: true
     kind: PhysicalBackup
     name: orders-fb-daily
-    uid: 8c7cf2a9-7891-45b0-b2a7-e8305369c214
-  resourceVersion: '14981'
-  uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
+    uid: 66ea572c-2b7a-4fd4-91d9-99ecfbf2f776
+  resourceVersion: '5935'
+  uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
 spec:
   backoffLimit: 5
   completionMode: NonIndexed
@@ -3210,16 +3254,16 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
+      batch.kubernetes.io/controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
   suspend: false
   template:
     metadata:
       labels:
-        batch.kubernetes.io/controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-        batch.kubernetes.io/job-name: orders-fb-daily-20270108144937
-        controller-uid: e5baa70a-a2d5-4b51-a06f-a06f53537ff7
-        job-name: orders-fb-daily-20270108144937
-      name: orders-fb-daily-20270108144937
+        batch.kubernetes.io/controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+        batch.kubernetes.io/job-name: orders-fb-daily-20270108172846
+        controller-uid: 20fc6ca5-c545-4fe0-abbb-2b11cd92e497
+        job-name: orders-fb-daily-20270108172846
+      name: orders-fb-daily-20270108172846
       namespace: scenario-mariadb-replication
     spec:
       affinity:
@@ -3228,7 +3272,7 @@ spec:
           - labelSelector:
               matchLabels:
                 app.kubernetes.io/instance: orders
-                statefulset.kubernetes.io/pod-name: orders-1
+                statefulset.kubernetes.io/pod-name: orders-0
             topologyKey: kubernetes.io/hostname
       containers:
       - args:
@@ -3253,7 +3297,7 @@ spec:
         - --s3-region
         - us-east-1
         - --s3-prefix
-        - scenario-mariadb-replication/orders/20270108-f56f1990/daily
+        - scenario-mariadb-replication/orders/20270108-3b13a0ba/daily
         - --physical-backup-dir-path
         - /backup/full
         env:
@@ -3283,7 +3327,7 @@ spec:
       dnsPolicy: ClusterFirst
       initContainers:
       - args:
-        - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108144937.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
+        - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108172846.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-0.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
         command:
         - bash
         - -c
@@ -3346,24 +3390,24 @@ spec:
               name: orders-server-cert
       - name: storage
         persistentVolumeClaim:
-          claimName: storage-orders-1
+          claimName: storage-orders-0
 status:
-  completionTime: '2027-01-08T14:49:52Z'
+  completionTime: '2027-01-08T17:29:06Z'
   conditions:
-  - lastProbeTime: '2027-01-08T14:49:52Z'
-    lastTransitionTime: '2027-01-08T14:49:52Z'
+  - lastProbeTime: '2027-01-08T17:29:06Z'
+    lastTransitionTime: '2027-01-08T17:29:06Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:49:52Z'
-    lastTransitionTime: '2027-01-08T14:49:52Z'
+  - lastProbeTime: '2027-01-08T17:29:06Z'
+    lastTransitionTime: '2027-01-08T17:29:06Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
   ready: 0
-  startTime: '2027-01-08T14:49:44Z'
+  startTime: '2027-01-08T17:28:52Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -3371,7 +3415,7 @@ status:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   name: orders-config-default
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3380,14 +3424,14 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14565'
-  uid: 307a4b41-f429-41c6-9f37-7e02e232982b
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5629'
+  uid: 0211dee9-54d3-4894-acf1-d54157b8d566
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   name: orders-config-tls
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3396,45 +3440,45 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: 6a9ec844-133e-4dcf-b70c-0dc5bc512094
-  resourceVersion: '14570'
-  uid: 70dc7d44-5fc3-4a79-9a4b-5deeec31a7d6
+    uid: d3354e4b-6364-4da4-bb1c-289de78f0b28
+  resourceVersion: '5636'
+  uid: 83e8d67e-5f44-4b48-a3dc-ca8611d3b94e
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:49:23Z'
-  creationTimestamp: '2027-01-08T14:49:12Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:28:32Z'
+  creationTimestamp: '2027-01-08T17:28:15Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders
   namespace: scenario-mariadb-replication
-  resourceVersion: '14799'
-  uid: 3edbf122-3993-41a9-a30b-4474c01f9c18
+  resourceVersion: '5802'
+  uid: a5ac74f0-a871-4530-9603-05804f847cba
 subsets:
 - addresses:
-  - ip: 10.244.0.75
+  - ip: 10.244.0.34
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: 7a3b4c26-5263-43f2-9c2c-8cac0a8a4ef2
-  - ip: 10.244.0.76
+      uid: a18d9110-3367-4c8c-a779-45fdb820160f
+  - ip: 10.244.0.35
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-2
       namespace: scenario-mariadb-replication
-      uid: 2ab9adc9-0a54-4749-a82c-3bc7b8150f7f
-  - ip: 10.244.0.77
+      uid: eaebd7d6-df09-4694-9ddd-0df07f4b4ae4
+  - ip: 10.244.0.36
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-1
       namespace: scenario-mariadb-replication
-      uid: ee2c8524-0172-445e-ad09-df4066c4b14a
+      uid: f9a9a478-2c8c-47ba-9f59-7f87ce06d28f
   ports:
   - name: mariadb
     port: 3306
@@ -3443,40 +3487,40 @@ subsets:
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T14:49:12Z'
+  creationTimestamp: '2027-01-08T17:28:14Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
     service.kubernetes.io/headless: ''
   name: orders-internal
   namespace: scenario-mariadb-replication
-  resourceVersion: '14653'
-  uid: e9eab809-0c8e-4f83-a6f4-61ea3df09213
+  resourceVersion: '5720'
+  uid: 9ae69688-f35a-4aa8-961f-366383a517da
 subsets:
 - addresses:
   - hostname: orders-0
-    ip: 10.244.0.75
+    ip: 10.244.0.34
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: 7a3b4c26-5263-43f2-9c2c-8cac0a8a4ef2
+      uid: a18d9110-3367-4c8c-a779-45fdb820160f
   - hostname: orders-2
-    ip: 10.244.0.76
+    ip: 10.244.0.35
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-2
       namespace: scenario-mariadb-replication
-      uid: 2ab9adc9-0a54-4749-a82c-3bc7b8150f7f
+      uid: eaebd7d6-df09-4694-9ddd-0df07f4b4ae4
   - hostname: orders-1
-    ip: 10.244.0.77
+    ip: 10.244.0.36
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-1
       namespace: scenario-mariadb-replication
-      uid: ee2c8524-0172-445e-ad09-df4066c4b14a
+      uid: f9a9a478-2c8c-47ba-9f59-7f87ce06d28f
   ports:
   - name: agent-probe
     port: 5566
@@ -3492,23 +3536,23 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:49:23Z'
-  creationTimestamp: '2027-01-08T14:49:13Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:28:31Z'
+  creationTimestamp: '2027-01-08T17:28:15Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders-primary
   namespace: scenario-mariadb-replication
-  resourceVersion: '14803'
-  uid: 12a50202-9cd6-4edf-895c-a67977c41ecf
+  resourceVersion: '5792'
+  uid: 19c7f7d8-5759-4704-b26f-0f4f998e1315
 subsets:
 - addresses:
-  - ip: 10.244.0.75
+  - ip: 10.244.0.35
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-0
+      name: orders-2
       namespace: scenario-mariadb-replication
-      uid: 7a3b4c26-5263-43f2-9c2c-8cac0a8a4ef2
+      uid: eaebd7d6-df09-4694-9ddd-0df07f4b4ae4
   ports:
   - name: mariadb
     port: 3306

@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T13:53:07Z'
+  creationTimestamp: '2027-01-08T17:11:24Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-xtradb
   name: scenario-xtradb
-  resourceVersion: '1498'
-  uid: 705cd4c5-7082-440f-a87a-56e7ddc1ec2f
+  resourceVersion: '771'
+  uid: f511ef23-ca7f-4c7e-9da3-fdb98bc58c16
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T13:49:32Z'
+  creationTimestamp: '2027-01-08T17:09:15Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '16700'
-  uid: 2c2beca3-47f3-436f-a658-ce88c4185ac8
+  resourceVersion: '3751'
+  uid: e4ccffc4-44fc-4288-8a22-f7553c753ade
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T14:56:49Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:20:08Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T14:56:49Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:20:08Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T14:56:49Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:20:08Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T14:56:49Z'
-    lastTransitionTime: '2027-01-08T13:49:33Z'
+  - lastHeartbeatTime: '2027-01-08T17:20:08Z'
+    lastTransitionTime: '2027-01-08T17:09:15Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T13:53:09Z'
+  creationTimestamp: '2027-01-08T17:11:27Z'
   labels:
     scenario: scenario-xtradb
   name: scenario-xtradb
-  resourceVersion: '1501'
-  uid: 892a69e1-e670-4933-8478-b44f10ae7f4b
+  resourceVersion: '778'
+  uid: 935a8791-bb56-410f-baad-bb5d7c763bf2
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,14 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:53:10Z'
+  creationTimestamp: '2027-01-08T17:11:28Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-xtradb
-  name: scenario-xtradb-11
-  resourceVersion: '14941'
-  uid: 2f64fa41-945e-4296-b6f7-1c70c47f5e5f
+  name: scenario-xtradb-13
+  resourceVersion: '1655'
+  uid: 20e3df4d-4db3-423e-b883-3c6c26a6b2d2
 spec:
   accessModes:
   - ReadWriteOnce
@@ -93,12 +93,12 @@ spec:
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
-    name: datadir-orders-pxc-2
+    name: datadir-orders-pxc-1
     namespace: scenario-xtradb
-    resourceVersion: '14939'
-    uid: e0a429ab-2368-4d22-b7ab-8b7f3cacaa83
+    resourceVersion: '1636'
+    uid: cbbbba61-aa10-4817-b13d-bd8efc0c96b0
   hostPath:
-    path: /tmp/scenario-xtradb-11
+    path: /tmp/scenario-xtradb-13
     type: ''
   nodeAffinity:
     required:
@@ -112,7 +112,7 @@ spec:
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:47Z'
+  lastPhaseTransitionTime: '2027-01-08T17:12:21Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -121,14 +121,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:53:10Z'
+  creationTimestamp: '2027-01-08T17:11:28Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-xtradb
   name: scenario-xtradb-18
-  resourceVersion: '14929'
-  uid: b30170be-e151-4d9e-8ed3-e17dc6284121
+  resourceVersion: '1790'
+  uid: 6b3199d5-e9fd-41c0-816a-2bef8d816347
 spec:
   accessModes:
   - ReadWriteOnce
@@ -137,10 +137,10 @@ spec:
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
-    name: datadir-orders-pxc-1
+    name: datadir-orders-pxc-2
     namespace: scenario-xtradb
-    resourceVersion: '14927'
-    uid: 34871d54-991d-4d96-93db-d5184fca41db
+    resourceVersion: '1775'
+    uid: 88f935c0-3554-4abc-adf8-fa6887dee606
   hostPath:
     path: /tmp/scenario-xtradb-18
     type: ''
@@ -156,7 +156,7 @@ spec:
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:46Z'
+  lastPhaseTransitionTime: '2027-01-08T17:12:39Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -165,14 +165,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:53:10Z'
+  creationTimestamp: '2027-01-08T17:11:28Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-xtradb
-  name: scenario-xtradb-4
-  resourceVersion: '14957'
-  uid: abceb983-f9a0-4ac8-bf8d-1ef8314bbc67
+  name: scenario-xtradb-2
+  resourceVersion: '2391'
+  uid: 0f97a108-fad6-4862-b338-675ee565be66
 spec:
   accessModes:
   - ReadWriteOnce
@@ -181,12 +181,12 @@ spec:
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
-    name: datadir-orders-pxc-3
+    name: datadir-orders-pxc-4
     namespace: scenario-xtradb
-    resourceVersion: '14955'
-    uid: 36fd4f7d-f2ae-4d22-acc2-1064efe3300a
+    resourceVersion: '2373'
+    uid: 21ec13a7-3ec4-49ba-944b-7c8f2dbd4f85
   hostPath:
-    path: /tmp/scenario-xtradb-4
+    path: /tmp/scenario-xtradb-2
     type: ''
   nodeAffinity:
     required:
@@ -200,7 +200,7 @@ spec:
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:48Z'
+  lastPhaseTransitionTime: '2027-01-08T17:15:08Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -209,14 +209,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:53:10Z'
+  creationTimestamp: '2027-01-08T17:11:28Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-xtradb
-  name: scenario-xtradb-7
-  resourceVersion: '14915'
-  uid: eab9ba28-873c-4614-926b-4c7857aedc5b
+  name: scenario-xtradb-5
+  resourceVersion: '1339'
+  uid: bb33f7fd-24da-4435-965f-a02b26fe4cb5
 spec:
   accessModes:
   - ReadWriteOnce
@@ -227,10 +227,10 @@ spec:
     kind: PersistentVolumeClaim
     name: datadir-orders-pxc-0
     namespace: scenario-xtradb
-    resourceVersion: '14913'
-    uid: 5ef4098e-97cb-481f-9664-50f9552ceec7
+    resourceVersion: '1310'
+    uid: a5fdd420-6242-48dd-9382-2323f2b25c17
   hostPath:
-    path: /tmp/scenario-xtradb-7
+    path: /tmp/scenario-xtradb-5
     type: ''
   nodeAffinity:
     required:
@@ -244,418 +244,66 @@ spec:
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:49:45Z'
+  lastPhaseTransitionTime: '2027-01-08T17:12:00Z'
   phase: Bound
 ---
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
+apiVersion: v1
+kind: PersistentVolume
 metadata:
-  creationTimestamp: '2027-01-08T14:00:49Z'
-  generation: 1
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:11:28Z'
+  finalizers:
+  - kubernetes.io/pv-protection
   labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-20271814049-15si2
-  namespace: scenario-xtradb
-  resourceVersion: '3649'
-  uid: 29c417af-7f87-4fbf-9029-d472fa8c2f80
+    scenario: scenario-xtradb
+  name: scenario-xtradb-8
+  resourceVersion: '2298'
+  uid: d53e1b26-147f-4bfc-8c4d-cd18d270fe55
 spec:
-  pxcCluster: orders
-  storageName: store
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: datadir-orders-pxc-3
+    namespace: scenario-xtradb
+    resourceVersion: '2283'
+    uid: cd1ef9d9-c748-42a7-a5c7-19893dfa7f8e
+  hostPath:
+    path: /tmp/scenario-xtradb-8
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-xtradb
+  volumeMode: Filesystem
 status:
-  completed: '2027-01-08T14:00:56Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:00:49-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:16:25Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718141625-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '10819'
-  uid: 6b9a719d-bb4c-4a09-8620-7a40876e1e7e
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  completed: '2027-01-08T14:29:55Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:16:25-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:32:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718143223-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '11696'
-  uid: eeda9fa1-67a9-457c-9b73-69fce27dd68e
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  completed: '2027-01-08T14:32:32Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:32:23-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:33:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718143323-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '11867'
-  uid: 80532ef9-bddb-439c-ba35-1b3d8a4e80cb
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:33:23-full
-  error: 'wrong PXC options: check safe defaults: PXC size must be an odd number. Set spec.unsafeFlags.pxcSize to true to disable this check'
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Failed
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:35:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718143523-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '12367'
-  uid: d2771e79-b801-4e3d-80e9-120e1b89ffae
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:35:23-full
-  error: 'wrong PXC options: check safe defaults: HAProxy size must be at least 2. Set spec.unsafeFlags.proxySize to true to disable this check'
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Failed
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:40:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718144023-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '13061'
-  uid: 9dc5a278-e116-47a5-a60d-ab1bd5a31cba
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  completed: '2027-01-08T14:40:34Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:40:23-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:41:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718144123-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '13269'
-  uid: 3645c44a-2dd7-48ab-a3f6-92cc8a1df7e1
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  completed: '2027-01-08T14:41:34Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:41:23-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:42:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-202718144223-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '13439'
-  uid: e61238df-70f5-430c-906c-c1e809e393de
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  completed: '2027-01-08T14:42:33Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:42:23-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:08:25Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-20271814825-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '5611'
-  uid: d5318e0f-754a-4ad0-ab09-71cdd77dc672
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  completed: '2027-01-08T14:08:35Z'
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:08:25-full
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Succeeded
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  creationTimestamp: '2027-01-08T14:09:25Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-ancestor: b24dd-daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-store-20271814925-q6fav
-  namespace: scenario-xtradb
-  resourceVersion: '5875'
-  uid: 4780a34e-cdcb-4dbc-916a-91e198a8f023
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  destination: s3://backups/scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:09:25-full
-  error: 'wrong PXC options: check safe defaults: PXC size must be an odd number. Set spec.unsafeFlags.pxcSize to true to disable this check'
-  image: percona/percona-xtradb-cluster:8.0.42-33.1
-  s3:
-    bucket: backups/scenario-xtradb/orders/20270108-b25602ca/full
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    region: us-east-1
-  sslInternalSecretName: orders-ssl-internal
-  sslSecretName: orders-ssl
-  state: Failed
-  storageName: store
-  storage_type: s3
-  vaultSecretName: orders-vault
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  annotations: {}
-  creationTimestamp: '2027-01-08T14:37:43Z'
-  generation: 1
-  name: on-demand-haproxy
-  namespace: scenario-xtradb
-  resourceVersion: '12581'
-  uid: c130baef-e7ad-40db-85d6-6fef86aaf732
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  error: 'wrong PXC options: check safe defaults: HAProxy size must be at least 2. Set spec.unsafeFlags.proxySize to true to disable this check'
-  state: Failed
-  storage_type: ''
----
-apiVersion: pxc.percona.com/v1
-kind: PerconaXtraDBClusterBackup
-metadata:
-  annotations: {}
-  creationTimestamp: '2027-01-08T14:34:32Z'
-  generation: 1
-  name: on-demand-pxc
-  namespace: scenario-xtradb
-  resourceVersion: '12064'
-  uid: c72d14fa-9a7f-4f3a-be9b-06638f472e31
-spec:
-  pxcCluster: orders
-  storageName: store
-status:
-  error: 'wrong PXC options: check safe defaults: PXC size must be an odd number. Set spec.unsafeFlags.pxcSize to true to disable this check'
-  state: Failed
-  storage_type: ''
+  lastPhaseTransitionTime: '2027-01-08T17:14:47Z'
+  phase: Bound
 ---
 apiVersion: pxc.percona.com/v1
 kind: PerconaXtraDBCluster
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-xtradb","spec":{"backup":{"image":"percona/percona-xtradb-cluster:8.0.42-33.1","imagePullPolicy":"IfNotPresent","schedule":[{"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 1 * * *","storageName":"store"}],"storages":{"store":{"s3":{"bucket":"backups/scenario-xtradb/orders/20270108-15422595/full","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","region":"us-east-1"},"type":"s3"}}}},"stamp":"20270108-15422595"}'
-  creationTimestamp: '2027-01-08T14:49:53Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-xtradb","spec":{"backup":{"image":"percona/percona-xtradb-cluster:8.0.42-33.1","imagePullPolicy":"IfNotPresent","schedule":[{"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 5 * * *","storageName":"store"}],"storages":{"store":{"s3":{"bucket":"backups/scenario-xtradb/orders/20270108-2b6c0140/full","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","region":"us-east-1"},"type":"s3"}}}},"stamp":"20270108-2b6c0140"}'
+  creationTimestamp: '2027-01-08T17:11:59Z'
   finalizers:
   - percona.com/delete-pxc-pvc
-  generation: 2
+  generation: 4
   name: orders
   namespace: scenario-xtradb
-  resourceVersion: '16884'
-  uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
+  resourceVersion: '3796'
+  uid: bafca53f-6e53-440f-a633-1f261c9e83c9
 spec:
   backup:
     image: percona/percona-xtradb-cluster:8.0.42-33.1
@@ -667,12 +315,12 @@ spec:
         count: 7
         deleteFromStorage: false
         type: count
-      schedule: 0 1 * * *
+      schedule: 0 5 * * *
       storageName: store
     storages:
       store:
         s3:
-          bucket: backups/scenario-xtradb/orders/20270108-15422595/full
+          bucket: backups/scenario-xtradb/orders/20270108-2b6c0140/full
           credentialsSecret: backup-credentials
           endpointUrl: http://s3.s3.svc.cluster.local:8333
           region: us-east-1
@@ -709,25 +357,37 @@ spec:
 status:
   backup: {}
   conditions:
-  - lastTransitionTime: '2027-01-08T14:49:53Z'
+  - lastTransitionTime: '2027-01-08T17:11:59Z'
     status: enabled
     type: tls
-  - lastTransitionTime: '2027-01-08T14:49:54Z'
+  - lastTransitionTime: '2027-01-08T17:12:01Z'
     status: 'True'
     type: initializing
-  - lastTransitionTime: '2027-01-08T14:51:27Z'
+  - lastTransitionTime: '2027-01-08T17:13:02Z'
     status: 'True'
     type: ready
-  - lastTransitionTime: '2027-01-08T14:52:48Z'
+  - lastTransitionTime: '2027-01-08T17:14:49Z'
     status: 'True'
     type: initializing
-  - lastTransitionTime: '2027-01-08T14:54:45Z'
+  - lastTransitionTime: '2027-01-08T17:15:31Z'
     status: 'True'
     type: ready
-  - lastTransitionTime: '2027-01-08T14:55:55Z'
+  - lastTransitionTime: '2027-01-08T17:16:10Z'
     status: 'True'
     type: initializing
-  - lastTransitionTime: '2027-01-08T14:57:29Z'
+  - lastTransitionTime: '2027-01-08T17:16:18Z'
+    status: 'True'
+    type: ready
+  - lastTransitionTime: '2027-01-08T17:17:38Z'
+    status: 'True'
+    type: initializing
+  - lastTransitionTime: '2027-01-08T17:18:05Z'
+    status: 'True'
+    type: ready
+  - lastTransitionTime: '2027-01-08T17:18:45Z'
+    status: 'True'
+    type: initializing
+  - lastTransitionTime: '2027-01-08T17:20:18Z'
     status: 'True'
     type: ready
   haproxy:
@@ -737,7 +397,7 @@ status:
     status: ready
   host: orders-haproxy.scenario-xtradb
   logcollector: {}
-  observedGeneration: 2
+  observedGeneration: 4
   pmm: {}
   proxysql: {}
   pxc:
@@ -756,7 +416,7 @@ kind: StatefulSet
 metadata:
   annotations:
     percona.com/last-config-hash: eyJyZXBsaWNhcyI6Miwic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoiaGFwcm94eSIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoiaGFwcm94eSIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn0sImFubm90YXRpb25zIjp7Imt1YmVjdGwua3ViZXJuZXRlcy5pby9kZWZhdWx0LWNvbnRhaW5lciI6ImhhcHJveHkiLCJwZXJjb25hLmNvbS9jb25maWd1cmF0aW9uLWhhc2giOiJkNDFkOGNkOThmMDBiMjA0ZTk4MDA5OThlY2Y4NDI3ZSJ9fSwic3BlYyI6eyJ2b2x1bWVzIjpbeyJuYW1lIjoiaGFwcm94eS1jdXN0b20iLCJjb25maWdNYXAiOnsibmFtZSI6Im9yZGVycy1oYXByb3h5Iiwib3B0aW9uYWwiOnRydWV9fSx7Im5hbWUiOiJoYXByb3h5LWF1dG8iLCJlbXB0eURpciI6e319LHsibmFtZSI6Im15c3FsLXVzZXJzLXNlY3JldC1maWxlIiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJpbnRlcm5hbC1vcmRlcnMiLCJvcHRpb25hbCI6ZmFsc2V9fSx7Im5hbWUiOiJvcmRlcnMtZW52LXZhcnMtaGFwcm94eSIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLWVudi12YXJzLWhhcHJveHkiLCJvcHRpb25hbCI6dHJ1ZX19LHsibmFtZSI6ImJpbiIsImVtcHR5RGlyIjp7fX1dLCJpbml0Q29udGFpbmVycyI6W3sibmFtZSI6InB4Yy1pbml0IiwiaW1hZ2UiOiJwZXJjb25hL3Byb3h5c3FsMjoyLjcuMyIsImNvbW1hbmQiOlsiL3B4Yy1pbml0LWVudHJ5cG9pbnQuc2giXSwicmVzb3VyY2VzIjp7ImxpbWl0cyI6eyJjcHUiOiI1MG0iLCJtZW1vcnkiOiI1ME0ifX0sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6ImJpbiIsIm1vdW50UGF0aCI6Ii92YXIvbGliL215c3FsIn1dLCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQifSx7Im5hbWUiOiJoYXByb3h5LWluaXQiLCJpbWFnZSI6InBlcmNvbmEvcHJveHlzcWwyOjIuNy4zIiwiY29tbWFuZCI6WyIvaGFwcm94eS1pbml0LWVudHJ5cG9pbnQuc2giXSwicmVzb3VyY2VzIjp7ImxpbWl0cyI6eyJjcHUiOiI1MG0iLCJtZW1vcnkiOiI1ME0ifX0sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6ImJpbiIsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9XSwiaW1hZ2VQdWxsUG9saWN5IjoiSWZOb3RQcmVzZW50In1dLCJjb250YWluZXJzIjpbeyJuYW1lIjoiaGFwcm94eSIsImltYWdlIjoicGVyY29uYS9wcm94eXNxbDI6Mi43LjMiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9oYXByb3h5LWVudHJ5cG9pbnQuc2giXSwiYXJncyI6WyJoYXByb3h5Il0sInBvcnRzIjpbeyJuYW1lIjoibXlzcWwiLCJjb250YWluZXJQb3J0IjozMzA2fSx7Im5hbWUiOiJteXNxbC1yZXBsaWNhcyIsImNvbnRhaW5lclBvcnQiOjMzMDd9LHsibmFtZSI6InByb3h5LXByb3RvY29sIiwiY29udGFpbmVyUG9ydCI6MzMwOX0seyJuYW1lIjoibXlzcWwtYWRtaW4iLCJjb250YWluZXJQb3J0IjozMzA2Mn0seyJuYW1lIjoibXlzcWx4IiwiY29udGFpbmVyUG9ydCI6MzMwNjB9LHsibmFtZSI6InN0YXRzIiwiY29udGFpbmVyUG9ydCI6ODQwNH1dLCJlbnZGcm9tIjpbeyJzZWNyZXRSZWYiOnsibmFtZSI6Im9yZGVycy1lbnYtdmFycy1oYXByb3h5Iiwib3B0aW9uYWwiOnRydWV9fV0sImVudiI6W3sibmFtZSI6IlBYQ19TRVJWSUNFIiwidmFsdWUiOiJvcmRlcnMtcHhjIn0seyJuYW1lIjoiTElWRU5FU1NfQ0hFQ0tfVElNRU9VVCIsInZhbHVlIjoiNSJ9LHsibmFtZSI6IlJFQURJTkVTU19DSEVDS19USU1FT1VUIiwidmFsdWUiOiIxIn1dLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJoYXByb3h5LWN1c3RvbSIsIm1vdW50UGF0aCI6Ii9ldGMvaGFwcm94eS1jdXN0b20vIn0seyJuYW1lIjoiaGFwcm94eS1hdXRvIiwibW91bnRQYXRoIjoiL2V0Yy9oYXByb3h5L3B4YyJ9LHsibmFtZSI6ImJpbiIsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im15c3FsLXVzZXJzLXNlY3JldC1maWxlIiwibW91bnRQYXRoIjoiL2V0Yy9teXNxbC9teXNxbC11c2Vycy1zZWNyZXQifSx7Im5hbWUiOiJvcmRlcnMtZW52LXZhcnMtaGFwcm94eSIsIm1vdW50UGF0aCI6Ii9ldGMvbXlzcWwvaGFwcm94eS1lbnYtc2VjcmV0In1dLCJsaXZlbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvaGFwcm94eV9saXZlbmVzc19jaGVjay5zaCJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6NjAsInRpbWVvdXRTZWNvbmRzIjo1LCJwZXJpb2RTZWNvbmRzIjozMCwic3VjY2Vzc1RocmVzaG9sZCI6MSwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvaGFwcm94eV9yZWFkaW5lc3NfY2hlY2suc2giXX0sImluaXRpYWxEZWxheVNlY29uZHMiOjIsInRpbWVvdXRTZWNvbmRzIjoxLCJwZXJpb2RTZWNvbmRzIjo1LCJzdWNjZXNzVGhyZXNob2xkIjoxLCJmYWlsdXJlVGhyZXNob2xkIjozfSwiaW1hZ2VQdWxsUG9saWN5IjoiSWZOb3RQcmVzZW50In0seyJuYW1lIjoicHhjLW1vbml0IiwiaW1hZ2UiOiJwZXJjb25hL3Byb3h5c3FsMjoyLjcuMyIsImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL2hhcHJveHktZW50cnlwb2ludC5zaCJdLCJhcmdzIjpbIi9vcHQvcGVyY29uYS9wZWVyLWxpc3QiLCItb24tY2hhbmdlPS9vcHQvcGVyY29uYS9oYXByb3h5X2FkZF9weGNfbm9kZXMuc2giLCItc2VydmljZT0kKFBYQ19TRVJWSUNFKSIsIi1wcm90b2NvbD0kKFBFRVJfTElTVF9TUlZfUFJPVE9DT0wpIl0sImVudkZyb20iOlt7InNlY3JldFJlZiI6eyJuYW1lIjoib3JkZXJzLWVudi12YXJzLWhhcHJveHkiLCJvcHRpb25hbCI6dHJ1ZX19XSwiZW52IjpbeyJuYW1lIjoiUFhDX1NFUlZJQ0UiLCJ2YWx1ZSI6Im9yZGVycy1weGMifSx7Im5hbWUiOiJSRVBMSUNBU19TVkNfT05MWV9SRUFERVJTIiwidmFsdWUiOiJmYWxzZSJ9LHsibmFtZSI6IkhBX1NFUlZFUl9PUFRJT05TIiwidmFsdWUiOiJyZXNvbHZlcnMga3ViZXJuZXRlcyBjaGVjayBpbnRlciAxMDAwMCByaXNlIDEgZmFsbCAyIHdlaWdodCAxIG9uLW1hcmtlZC1kb3duIHNodXRkb3duLXNlc3Npb25zIn1dLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJoYXByb3h5LWN1c3RvbSIsIm1vdW50UGF0aCI6Ii9ldGMvaGFwcm94eS1jdXN0b20vIn0seyJuYW1lIjoiaGFwcm94eS1hdXRvIiwibW91bnRQYXRoIjoiL2V0Yy9oYXByb3h5L3B4YyJ9LHsibmFtZSI6Im15c3FsLXVzZXJzLXNlY3JldC1maWxlIiwibW91bnRQYXRoIjoiL2V0Yy9teXNxbC9teXNxbC11c2Vycy1zZWNyZXQifSx7Im5hbWUiOiJvcmRlcnMtZW52LXZhcnMtaGFwcm94eSIsIm1vdW50UGF0aCI6Ii9ldGMvbXlzcWwvaGFwcm94eS1lbnYtc2VjcmV0In0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn1dLCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQifV0sInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjozMCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCJ9fSwic2VydmljZU5hbWUiOiJvcmRlcnMtaGFwcm94eSIsInVwZGF0ZVN0cmF0ZWd5Ijp7InR5cGUiOiJSb2xsaW5nVXBkYXRlIiwicm9sbGluZ1VwZGF0ZSI6eyJwYXJ0aXRpb24iOjB9fX0=
-  creationTimestamp: '2027-01-08T14:49:53Z'
+  creationTimestamp: '2027-01-08T17:12:00Z'
   generation: 1
   name: orders-haproxy
   namespace: scenario-xtradb
@@ -765,9 +425,9 @@ metadata:
     controller: true
     kind: PerconaXtraDBCluster
     name: orders
-    uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
-  resourceVersion: '15389'
-  uid: 1dda8990-0f41-4f1b-a4d7-b128832d008f
+    uid: bafca53f-6e53-440f-a633-1f261c9e83c9
+  resourceVersion: '1614'
+  uid: a45965e8-c626-43a9-9a5a-a4933b908e5d
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -975,9 +635,9 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoicHhjIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifX0sInRlbXBsYXRlIjp7Im1ldGFkYXRhIjp7ImxhYmVscyI6eyJhcHAua3ViZXJuZXRlcy5pby9jb21wb25lbnQiOiJweGMiLCJhcHAua3ViZXJuZXRlcy5pby9pbnN0YW5jZSI6Im9yZGVycyIsImFwcC5rdWJlcm5ldGVzLmlvL21hbmFnZWQtYnkiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyLW9wZXJhdG9yIiwiYXBwLmt1YmVybmV0ZXMuaW8vbmFtZSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIiLCJhcHAua3ViZXJuZXRlcy5pby9wYXJ0LW9mIjoicGVyY29uYS14dHJhZGItY2x1c3RlciJ9LCJhbm5vdGF0aW9ucyI6eyJrdWJlY3RsLmt1YmVybmV0ZXMuaW8vZGVmYXVsdC1jb250YWluZXIiOiJweGMiLCJwZXJjb25hLmNvbS9jb25maWd1cmF0aW9uLWhhc2giOiJkNDFkOGNkOThmMDBiMjA0ZTk4MDA5OThlY2Y4NDI3ZSIsInBlcmNvbmEuY29tL3NzbC1oYXNoIjoiZjY2YjFiMDk2ZWRmNjI1ZjQyYzc2M2VjMmNmZTlkNDgiLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6ImZhOTZlYjhjZDkwMWFkMmM2NjZjNWYyNzNhYjFlM2MyIiwicmVzdGFydGVkIjoib25jZSJ9fSwic3BlYyI6eyJ2b2x1bWVzIjpbeyJuYW1lIjoidG1wIiwiZW1wdHlEaXIiOnt9fSx7Im5hbWUiOiJjb25maWciLCJjb25maWdNYXAiOnsibmFtZSI6Im9yZGVycy1weGMiLCJvcHRpb25hbCI6dHJ1ZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoic3NsIiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtc3NsIiwib3B0aW9uYWwiOmZhbHNlfX0seyJuYW1lIjoiYXV0by1jb25maWciLCJjb25maWdNYXAiOnsibmFtZSI6ImF1dG8tb3JkZXJzLXB4YyIsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidmF1bHQta2V5cmluZy1zZWNyZXQiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6Im9yZGVycy12YXVsdCIsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoibXlzcWwtdXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycyIsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6Im15c3FsLWluaXQtZmlsZSIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLW15c3FsLWluaXQiLCJvcHRpb25hbCI6dHJ1ZX19XSwiaW5pdENvbnRhaW5lcnMiOlt7Im5hbWUiOiJweGMtaW5pdCIsImltYWdlIjoicGVyY29uYS9wcm94eXNxbDI6Mi43LjMiLCJjb21tYW5kIjpbIi9weGMtaW5pdC1lbnRyeXBvaW50LnNoIl0sInJlc291cmNlcyI6eyJsaW1pdHMiOnsiY3B1IjoiNTBtIiwibWVtb3J5IjoiNTBNIn19LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJkYXRhZGlyIiwibW91bnRQYXRoIjoiL3Zhci9saWIvbXlzcWwifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6InB4YyIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXh0cmFkYi1jbHVzdGVyOjguMC40Mi0zMy4xIiwiY29tbWFuZCI6WyIvdmFyL2xpYi9teXNxbC9weGMtZW50cnlwb2ludC5zaCJdLCJhcmdzIjpbIm15c3FsZCJdLCJwb3J0cyI6W3sibmFtZSI6Im15c3FsIiwiY29udGFpbmVyUG9ydCI6MzMwNn0seyJuYW1lIjoic3N0IiwiY29udGFpbmVyUG9ydCI6NDQ0NH0seyJuYW1lIjoid3JpdGUtc2V0IiwiY29udGFpbmVyUG9ydCI6NDU2N30seyJuYW1lIjoiaXN0IiwiY29udGFpbmVyUG9ydCI6NDU2OH0seyJuYW1lIjoibXlzcWwtYWRtaW4iLCJjb250YWluZXJQb3J0IjozMzA2Mn0seyJuYW1lIjoibXlzcWx4IiwiY29udGFpbmVyUG9ydCI6MzMwNjB9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJvcmRlcnMtZW52LXZhcnMtcHhjIiwib3B0aW9uYWwiOnRydWV9fV0sImVudiI6W3sibmFtZSI6IlBYQ19TRVJWSUNFIiwidmFsdWUiOiJvcmRlcnMtcHhjLXVucmVhZHkifSx7Im5hbWUiOiJNT05JVE9SX0hPU1QiLCJ2YWx1ZSI6IiUifSx7Im5hbWUiOiJNWVNRTF9ST09UX1BBU1NXT1JEIiwidmFsdWVGcm9tIjp7InNlY3JldEtleVJlZiI6eyJuYW1lIjoiaW50ZXJuYWwtb3JkZXJzIiwia2V5Ijoicm9vdCJ9fX0seyJuYW1lIjoiWFRSQUJBQ0tVUF9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycyIsImtleSI6Inh0cmFiYWNrdXAifX19LHsibmFtZSI6Ik1PTklUT1JfUEFTU1dPUkQiLCJ2YWx1ZUZyb20iOnsic2VjcmV0S2V5UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMiLCJrZXkiOiJtb25pdG9yIn19fSx7Im5hbWUiOiJDTFVTVEVSX0hBU0giLCJ2YWx1ZSI6IjQ2OTM2MzAifSx7Im5hbWUiOiJPUEVSQVRPUl9BRE1JTl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycyIsImtleSI6Im9wZXJhdG9yIn19fSx7Im5hbWUiOiJMSVZFTkVTU19DSEVDS19USU1FT1VUIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUkVBRElORVNTX0NIRUNLX1RJTUVPVVQiLCJ2YWx1ZSI6IjE1In0seyJuYW1lIjoiREVGQVVMVF9BVVRIRU5USUNBVElPTl9QTFVHSU4iLCJ2YWx1ZSI6ImNhY2hpbmdfc2hhMl9wYXNzd29yZCJ9LHsibmFtZSI6Ik1ZU1FMX05PVElGWV9TT0NLRVQiLCJ2YWx1ZSI6Ii92YXIvbGliL215c3FsL25vdGlmeS5zb2NrIn0seyJuYW1lIjoiTVlTUUxfU1RBVEVfRklMRSIsInZhbHVlIjoiL3Zhci9saWIvbXlzcWwvbXlzcWwuc3RhdGUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6ImRhdGFkaXIiLCJtb3VudFBhdGgiOiIvdmFyL2xpYi9teXNxbCJ9LHsibmFtZSI6ImNvbmZpZyIsIm1vdW50UGF0aCI6Ii9ldGMvcGVyY29uYS14dHJhZGItY2x1c3Rlci5jb25mLmQifSx7Im5hbWUiOiJ0bXAiLCJtb3VudFBhdGgiOiIvdG1wIn0seyJuYW1lIjoic3NsIiwibW91bnRQYXRoIjoiL2V0Yy9teXNxbC9zc2wifSx7Im5hbWUiOiJzc2wtaW50ZXJuYWwiLCJtb3VudFBhdGgiOiIvZXRjL215c3FsL3NzbC1pbnRlcm5hbCJ9LHsibmFtZSI6Im15c3FsLXVzZXJzLXNlY3JldC1maWxlIiwibW91bnRQYXRoIjoiL2V0Yy9teXNxbC9teXNxbC11c2Vycy1zZWNyZXQifSx7Im5hbWUiOiJhdXRvLWNvbmZpZyIsIm1vdW50UGF0aCI6Ii9ldGMvbXkuY25mLmQifSx7Im5hbWUiOiJ2YXVsdC1rZXlyaW5nLXNlY3JldCIsIm1vdW50UGF0aCI6Ii9ldGMvbXlzcWwvdmF1bHQta2V5cmluZy1zZWNyZXQifSx7Im5hbWUiOiJteXNxbC1pbml0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL215c3FsL2luaXQtZmlsZSJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL3Zhci9saWIvbXlzcWwvbGl2ZW5lc3MtY2hlY2suc2giXX0sImluaXRpYWxEZWxheVNlY29uZHMiOjMwMCwidGltZW91dFNlY29uZHMiOjUsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJyZWFkaW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL3Zhci9saWIvbXlzcWwvcmVhZGluZXNzLWNoZWNrLnNoIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjoxNSwidGltZW91dFNlY29uZHMiOjE1LCJwZXJpb2RTZWNvbmRzIjozLCJzdWNjZXNzVGhyZXNob2xkIjoxLCJmYWlsdXJlVGhyZXNob2xkIjo1fSwiaW1hZ2VQdWxsUG9saWN5IjoiSWZOb3RQcmVzZW50In1dLCJ0ZXJtaW5hdGlvbkdyYWNlUGVyaW9kU2Vjb25kcyI6NjAwLCJzZXJ2aWNlQWNjb3VudE5hbWUiOiJkZWZhdWx0Iiwic2VjdXJpdHlDb250ZXh0Ijp7InN1cHBsZW1lbnRhbEdyb3VwcyI6WzEwMDFdLCJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sibWV0YWRhdGEiOnsibmFtZSI6ImRhdGFkaXIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoicHhjIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifX0sInNwZWMiOnsiYWNjZXNzTW9kZXMiOlsiUmVhZFdyaXRlT25jZSJdLCJyZXNvdXJjZXMiOnsicmVxdWVzdHMiOnsic3RvcmFnZSI6IjFHaSJ9fSwic3RvcmFnZUNsYXNzTmFtZSI6InNjZW5hcmlvLXh0cmFkYiJ9LCJzdGF0dXMiOnt9fV0sInNlcnZpY2VOYW1lIjoib3JkZXJzLXB4YyIsInVwZGF0ZVN0cmF0ZWd5Ijp7InR5cGUiOiJPbkRlbGV0ZSJ9fQ==
-  creationTimestamp: '2027-01-08T14:49:53Z'
-  generation: 2
+    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoicHhjIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifX0sInRlbXBsYXRlIjp7Im1ldGFkYXRhIjp7ImxhYmVscyI6eyJhcHAua3ViZXJuZXRlcy5pby9jb21wb25lbnQiOiJweGMiLCJhcHAua3ViZXJuZXRlcy5pby9pbnN0YW5jZSI6Im9yZGVycyIsImFwcC5rdWJlcm5ldGVzLmlvL21hbmFnZWQtYnkiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyLW9wZXJhdG9yIiwiYXBwLmt1YmVybmV0ZXMuaW8vbmFtZSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIiLCJhcHAua3ViZXJuZXRlcy5pby9wYXJ0LW9mIjoicGVyY29uYS14dHJhZGItY2x1c3RlciJ9LCJhbm5vdGF0aW9ucyI6eyJrdWJlY3RsLmt1YmVybmV0ZXMuaW8vZGVmYXVsdC1jb250YWluZXIiOiJweGMiLCJwZXJjb25hLmNvbS9jb25maWd1cmF0aW9uLWhhc2giOiJkNDFkOGNkOThmMDBiMjA0ZTk4MDA5OThlY2Y4NDI3ZSIsInBlcmNvbmEuY29tL3NzbC1oYXNoIjoiMDIxNDM5MDY4NzY5Mjc4MTEzMDQwZDBhYmNmZWQ2ZjYiLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6ImU2NTIxY2RiNzE1ZTRhMTc1N2YzOWViOGY3YmE3MWFiIiwicmVzdGFydGVkIjoib25jZSJ9fSwic3BlYyI6eyJ2b2x1bWVzIjpbeyJuYW1lIjoidG1wIiwiZW1wdHlEaXIiOnt9fSx7Im5hbWUiOiJjb25maWciLCJjb25maWdNYXAiOnsibmFtZSI6Im9yZGVycy1weGMiLCJvcHRpb25hbCI6dHJ1ZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoic3NsIiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtc3NsIiwib3B0aW9uYWwiOmZhbHNlfX0seyJuYW1lIjoiYXV0by1jb25maWciLCJjb25maWdNYXAiOnsibmFtZSI6ImF1dG8tb3JkZXJzLXB4YyIsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidmF1bHQta2V5cmluZy1zZWNyZXQiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6Im9yZGVycy12YXVsdCIsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoibXlzcWwtdXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycyIsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6Im15c3FsLWluaXQtZmlsZSIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLW15c3FsLWluaXQiLCJvcHRpb25hbCI6dHJ1ZX19XSwiaW5pdENvbnRhaW5lcnMiOlt7Im5hbWUiOiJweGMtaW5pdCIsImltYWdlIjoicGVyY29uYS9wcm94eXNxbDI6Mi43LjMiLCJjb21tYW5kIjpbIi9weGMtaW5pdC1lbnRyeXBvaW50LnNoIl0sInJlc291cmNlcyI6eyJsaW1pdHMiOnsiY3B1IjoiNTBtIiwibWVtb3J5IjoiNTBNIn19LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJkYXRhZGlyIiwibW91bnRQYXRoIjoiL3Zhci9saWIvbXlzcWwifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6InB4YyIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXh0cmFkYi1jbHVzdGVyOjguMC40Mi0zMy4xIiwiY29tbWFuZCI6WyIvdmFyL2xpYi9teXNxbC9weGMtZW50cnlwb2ludC5zaCJdLCJhcmdzIjpbIm15c3FsZCJdLCJwb3J0cyI6W3sibmFtZSI6Im15c3FsIiwiY29udGFpbmVyUG9ydCI6MzMwNn0seyJuYW1lIjoic3N0IiwiY29udGFpbmVyUG9ydCI6NDQ0NH0seyJuYW1lIjoid3JpdGUtc2V0IiwiY29udGFpbmVyUG9ydCI6NDU2N30seyJuYW1lIjoiaXN0IiwiY29udGFpbmVyUG9ydCI6NDU2OH0seyJuYW1lIjoibXlzcWwtYWRtaW4iLCJjb250YWluZXJQb3J0IjozMzA2Mn0seyJuYW1lIjoibXlzcWx4IiwiY29udGFpbmVyUG9ydCI6MzMwNjB9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJvcmRlcnMtZW52LXZhcnMtcHhjIiwib3B0aW9uYWwiOnRydWV9fV0sImVudiI6W3sibmFtZSI6IlBYQ19TRVJWSUNFIiwidmFsdWUiOiJvcmRlcnMtcHhjLXVucmVhZHkifSx7Im5hbWUiOiJNT05JVE9SX0hPU1QiLCJ2YWx1ZSI6IiUifSx7Im5hbWUiOiJNWVNRTF9ST09UX1BBU1NXT1JEIiwidmFsdWVGcm9tIjp7InNlY3JldEtleVJlZiI6eyJuYW1lIjoiaW50ZXJuYWwtb3JkZXJzIiwia2V5Ijoicm9vdCJ9fX0seyJuYW1lIjoiWFRSQUJBQ0tVUF9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycyIsImtleSI6Inh0cmFiYWNrdXAifX19LHsibmFtZSI6Ik1PTklUT1JfUEFTU1dPUkQiLCJ2YWx1ZUZyb20iOnsic2VjcmV0S2V5UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMiLCJrZXkiOiJtb25pdG9yIn19fSx7Im5hbWUiOiJDTFVTVEVSX0hBU0giLCJ2YWx1ZSI6IjE4NzM4NzgifSx7Im5hbWUiOiJPUEVSQVRPUl9BRE1JTl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycyIsImtleSI6Im9wZXJhdG9yIn19fSx7Im5hbWUiOiJMSVZFTkVTU19DSEVDS19USU1FT1VUIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUkVBRElORVNTX0NIRUNLX1RJTUVPVVQiLCJ2YWx1ZSI6IjE1In0seyJuYW1lIjoiREVGQVVMVF9BVVRIRU5USUNBVElPTl9QTFVHSU4iLCJ2YWx1ZSI6ImNhY2hpbmdfc2hhMl9wYXNzd29yZCJ9LHsibmFtZSI6Ik1ZU1FMX05PVElGWV9TT0NLRVQiLCJ2YWx1ZSI6Ii92YXIvbGliL215c3FsL25vdGlmeS5zb2NrIn0seyJuYW1lIjoiTVlTUUxfU1RBVEVfRklMRSIsInZhbHVlIjoiL3Zhci9saWIvbXlzcWwvbXlzcWwuc3RhdGUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6ImRhdGFkaXIiLCJtb3VudFBhdGgiOiIvdmFyL2xpYi9teXNxbCJ9LHsibmFtZSI6ImNvbmZpZyIsIm1vdW50UGF0aCI6Ii9ldGMvcGVyY29uYS14dHJhZGItY2x1c3Rlci5jb25mLmQifSx7Im5hbWUiOiJ0bXAiLCJtb3VudFBhdGgiOiIvdG1wIn0seyJuYW1lIjoic3NsIiwibW91bnRQYXRoIjoiL2V0Yy9teXNxbC9zc2wifSx7Im5hbWUiOiJzc2wtaW50ZXJuYWwiLCJtb3VudFBhdGgiOiIvZXRjL215c3FsL3NzbC1pbnRlcm5hbCJ9LHsibmFtZSI6Im15c3FsLXVzZXJzLXNlY3JldC1maWxlIiwibW91bnRQYXRoIjoiL2V0Yy9teXNxbC9teXNxbC11c2Vycy1zZWNyZXQifSx7Im5hbWUiOiJhdXRvLWNvbmZpZyIsIm1vdW50UGF0aCI6Ii9ldGMvbXkuY25mLmQifSx7Im5hbWUiOiJ2YXVsdC1rZXlyaW5nLXNlY3JldCIsIm1vdW50UGF0aCI6Ii9ldGMvbXlzcWwvdmF1bHQta2V5cmluZy1zZWNyZXQifSx7Im5hbWUiOiJteXNxbC1pbml0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL215c3FsL2luaXQtZmlsZSJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL3Zhci9saWIvbXlzcWwvbGl2ZW5lc3MtY2hlY2suc2giXX0sImluaXRpYWxEZWxheVNlY29uZHMiOjMwMCwidGltZW91dFNlY29uZHMiOjUsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJyZWFkaW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL3Zhci9saWIvbXlzcWwvcmVhZGluZXNzLWNoZWNrLnNoIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjoxNSwidGltZW91dFNlY29uZHMiOjE1LCJwZXJpb2RTZWNvbmRzIjozLCJzdWNjZXNzVGhyZXNob2xkIjoxLCJmYWlsdXJlVGhyZXNob2xkIjo1fSwiaW1hZ2VQdWxsUG9saWN5IjoiSWZOb3RQcmVzZW50In1dLCJ0ZXJtaW5hdGlvbkdyYWNlUGVyaW9kU2Vjb25kcyI6NjAwLCJzZXJ2aWNlQWNjb3VudE5hbWUiOiJkZWZhdWx0Iiwic2VjdXJpdHlDb250ZXh0Ijp7InN1cHBsZW1lbnRhbEdyb3VwcyI6WzEwMDFdLCJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sibWV0YWRhdGEiOnsibmFtZSI6ImRhdGFkaXIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoicHhjIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifX0sInNwZWMiOnsiYWNjZXNzTW9kZXMiOlsiUmVhZFdyaXRlT25jZSJdLCJyZXNvdXJjZXMiOnsicmVxdWVzdHMiOnsic3RvcmFnZSI6IjFHaSJ9fSwic3RvcmFnZUNsYXNzTmFtZSI6InNjZW5hcmlvLXh0cmFkYiJ9LCJzdGF0dXMiOnt9fV0sInNlcnZpY2VOYW1lIjoib3JkZXJzLXB4YyIsInVwZGF0ZVN0cmF0ZWd5Ijp7InR5cGUiOiJPbkRlbGV0ZSJ9fQ==
+  creationTimestamp: '2027-01-08T17:12:00Z'
+  generation: 4
   name: orders-pxc
   namespace: scenario-xtradb
   ownerReferences:
@@ -985,9 +645,9 @@ metadata:
     controller: true
     kind: PerconaXtraDBCluster
     name: orders
-    uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
-  resourceVersion: '16861'
-  uid: dba32186-3743-41e1-ad46-d52df5e15edb
+    uid: bafca53f-6e53-440f-a633-1f261c9e83c9
+  resourceVersion: '3763'
+  uid: 0f2bf652-6275-4170-9cf0-feeec0e4463b
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -1008,8 +668,8 @@ spec:
       annotations:
         kubectl.kubernetes.io/default-container: pxc
         percona.com/configuration-hash: d41d8cd98f00b204e9800998ecf8427e
-        percona.com/ssl-hash: f66b1b096edf625f42c763ec2cfe9d48
-        percona.com/ssl-internal-hash: fa96eb8cd901ad2c666c5f273ab1e3c2
+        percona.com/ssl-hash: 021439068769278113040d0abcfed6f6
+        percona.com/ssl-internal-hash: e6521cdb715e4a1757f39eb8f7ba71ab
         restarted: once
       labels:
         app.kubernetes.io/component: pxc
@@ -1044,7 +704,7 @@ spec:
               key: monitor
               name: internal-orders
         - name: CLUSTER_HASH
-          value: '4693630'
+          value: '1873878'
         - name: OPERATOR_ADMIN_PASSWORD
           valueFrom:
             secretKeyRef:
@@ -1215,11 +875,11 @@ spec:
 status:
   availableReplicas: 3
   collisionCount: 0
-  currentRevision: orders-pxc-5985fdc58c
-  observedGeneration: 2
+  currentRevision: orders-pxc-fcc846548
+  observedGeneration: 4
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-pxc-5ddd46f4d8
+  updateRevision: orders-pxc-7dd4cffb7
   updatedReplicas: 3
 ---
 apiVersion: apps/v1
@@ -1227,12 +887,12 @@ kind: Deployment
 metadata:
   annotations:
     deployment.kubernetes.io/revision: '1'
-  creationTimestamp: '2027-01-08T13:54:14Z'
+  creationTimestamp: '2027-01-08T17:11:56Z'
   generation: 1
   name: percona-operator-pxc-operator
   namespace: scenario-xtradb
-  resourceVersion: '1697'
-  uid: ac5f52ba-42c8-4be9-8317-4d110248471b
+  resourceVersion: '1286'
+  uid: 2f212788-418b-4b91-8bd6-375c0338b947
 spec:
   progressDeadlineSeconds: 600
   replicas: 1
@@ -1319,14 +979,14 @@ spec:
 status:
   availableReplicas: 1
   conditions:
-  - lastTransitionTime: '2027-01-08T13:54:14Z'
-    lastUpdateTime: '2027-01-08T13:54:14Z'
+  - lastTransitionTime: '2027-01-08T17:11:56Z'
+    lastUpdateTime: '2027-01-08T17:11:56Z'
     message: Deployment has minimum availability.
     reason: MinimumReplicasAvailable
     status: 'True'
     type: Available
-  - lastTransitionTime: '2027-01-08T13:54:14Z'
-    lastUpdateTime: '2027-01-08T13:54:16Z'
+  - lastTransitionTime: '2027-01-08T17:11:56Z'
+    lastUpdateTime: '2027-01-08T17:11:57Z'
     message: ReplicaSet "percona-operator-pxc-operator-687d764c48" has successfully progressed.
     reason: NewReplicaSetAvailable
     status: 'True'
@@ -1343,7 +1003,7 @@ metadata:
     deployment.kubernetes.io/desired-replicas: '1'
     deployment.kubernetes.io/max-replicas: '2'
     deployment.kubernetes.io/revision: '1'
-  creationTimestamp: '2027-01-08T13:54:14Z'
+  creationTimestamp: '2027-01-08T17:11:56Z'
   generation: 1
   labels:
     app.kubernetes.io/component: operator
@@ -1359,9 +1019,9 @@ metadata:
     controller: true
     kind: Deployment
     name: percona-operator-pxc-operator
-    uid: ac5f52ba-42c8-4be9-8317-4d110248471b
-  resourceVersion: '1696'
-  uid: fc03efbe-d4ee-464d-8d5c-6b7de2d4bf0f
+    uid: 2f212788-418b-4b91-8bd6-375c0338b947
+  resourceVersion: '1285'
+  uid: 68234b02-a029-462a-9b92-223f25e5ef64
 spec:
   replicas: 1
   selector:
@@ -1452,12 +1112,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T13:56:48Z'
+  creationTimestamp: '2027-01-08T17:13:15Z'
   generation: 1
   name: client
   namespace: scenario-xtradb
-  resourceVersion: '2814'
-  uid: 42b81040-54c0-4fd9-85c8-0d27106c56c7
+  resourceVersion: '2088'
+  uid: af6eb1d4-8e9d-456d-8c4d-b701696f6e9c
 spec:
   containers:
   - command:
@@ -1465,11 +1125,13 @@ spec:
     - /pods/writer.py
     - mariadb
     - orders-haproxy
-    - '941659900'
+    - '942839200'
     image: mariadb:e2e
     imagePullPolicy: IfNotPresent
     name: client
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: File
     volumeMounts:
@@ -1503,27 +1165,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:56:50Z'
+    lastTransitionTime: '2027-01-08T17:13:52Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:56:48Z'
+    lastTransitionTime: '2027-01-08T17:13:49Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:56:50Z'
+    lastTransitionTime: '2027-01-08T17:13:52Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:56:50Z'
+    lastTransitionTime: '2027-01-08T17:13:52Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:56:48Z'
+    lastTransitionTime: '2027-01-08T17:13:49Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1532,21 +1194,23 @@ status:
     lastState: {}
     name: client
     ready: true
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:56:49Z'
+        startedAt: '2027-01-08T17:13:51Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.28
-  qosClass: BestEffort
-  startTime: '2027-01-08T13:56:48Z'
+  podIP: 10.244.0.21
+  qosClass: Burstable
+  startTime: '2027-01-08T17:13:49Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -1554,7 +1218,7 @@ metadata:
   annotations:
     kubectl.kubernetes.io/default-container: haproxy
     percona.com/configuration-hash: d41d8cd98f00b204e9800998ecf8427e
-  creationTimestamp: '2027-01-08T14:49:53Z'
+  creationTimestamp: '2027-01-08T17:12:00Z'
   generateName: orders-haproxy-
   generation: 1
   labels:
@@ -1574,9 +1238,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-haproxy
-    uid: 1dda8990-0f41-4f1b-a4d7-b128832d008f
-  resourceVersion: '15328'
-  uid: 82b54ef1-361a-4789-9c52-66df4c0bd052
+    uid: a45965e8-c626-43a9-9a5a-a4933b908e5d
+  resourceVersion: '1441'
+  uid: 1cdbb67a-e62d-479c-ba8b-fc05a7ef3fc2
 spec:
   containers:
   - args:
@@ -1763,27 +1427,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:55Z'
+    lastTransitionTime: '2027-01-08T17:12:02Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:57Z'
+    lastTransitionTime: '2027-01-08T17:12:03Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:50:59Z'
+    lastTransitionTime: '2027-01-08T17:12:06Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:50:59Z'
+    lastTransitionTime: '2027-01-08T17:12:06Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:49:53Z'
+    lastTransitionTime: '2027-01-08T17:12:01Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1797,7 +1461,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:57Z'
+        startedAt: '2027-01-08T17:12:04Z'
     volumeMounts:
     - mountPath: /etc/haproxy-custom/
       name: haproxy-custom
@@ -1818,7 +1482,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:49:57Z'
+        startedAt: '2027-01-08T17:12:04Z'
     volumeMounts:
     - mountPath: /etc/haproxy-custom/
       name: haproxy-custom
@@ -1848,9 +1512,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:55Z'
+        finishedAt: '2027-01-08T17:12:02Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:55Z'
+        startedAt: '2027-01-08T17:12:02Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: bin
@@ -1870,17 +1534,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:49:56Z'
+        finishedAt: '2027-01-08T17:12:03Z'
         reason: Completed
-        startedAt: '2027-01-08T14:49:56Z'
+        startedAt: '2027-01-08T17:12:03Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.80
+  podIP: 10.244.0.10
   qosClass: Burstable
-  startTime: '2027-01-08T14:49:53Z'
+  startTime: '2027-01-08T17:12:01Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -1888,7 +1552,7 @@ metadata:
   annotations:
     kubectl.kubernetes.io/default-container: haproxy
     percona.com/configuration-hash: d41d8cd98f00b204e9800998ecf8427e
-  creationTimestamp: '2027-01-08T14:50:59Z'
+  creationTimestamp: '2027-01-08T17:12:07Z'
   generateName: orders-haproxy-
   generation: 1
   labels:
@@ -1908,9 +1572,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-haproxy
-    uid: 1dda8990-0f41-4f1b-a4d7-b128832d008f
-  resourceVersion: '15383'
-  uid: 50ef5f30-6088-47e2-bc1c-3be5c0bf7bb9
+    uid: a45965e8-c626-43a9-9a5a-a4933b908e5d
+  resourceVersion: '1608'
+  uid: 9be8635a-fcfc-4d73-b630-43744fb3b9e5
 spec:
   containers:
   - args:
@@ -2097,27 +1761,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:51:01Z'
+    lastTransitionTime: '2027-01-08T17:12:09Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:51:03Z'
+    lastTransitionTime: '2027-01-08T17:12:12Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:51:05Z'
+    lastTransitionTime: '2027-01-08T17:12:14Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:51:05Z'
+    lastTransitionTime: '2027-01-08T17:12:14Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:50:59Z'
+    lastTransitionTime: '2027-01-08T17:12:07Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2131,7 +1795,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:51:03Z'
+        startedAt: '2027-01-08T17:12:12Z'
     volumeMounts:
     - mountPath: /etc/haproxy-custom/
       name: haproxy-custom
@@ -2152,7 +1816,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:51:03Z'
+        startedAt: '2027-01-08T17:12:13Z'
     volumeMounts:
     - mountPath: /etc/haproxy-custom/
       name: haproxy-custom
@@ -2182,9 +1846,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:51:01Z'
+        finishedAt: '2027-01-08T17:12:09Z'
         reason: Completed
-        startedAt: '2027-01-08T14:51:00Z'
+        startedAt: '2027-01-08T17:12:09Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: bin
@@ -2204,17 +1868,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:51:02Z'
+        finishedAt: '2027-01-08T17:12:11Z'
         reason: Completed
-        startedAt: '2027-01-08T14:51:02Z'
+        startedAt: '2027-01-08T17:12:11Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.83
+  podIP: 10.244.0.13
   qosClass: Burstable
-  startTime: '2027-01-08T14:50:59Z'
+  startTime: '2027-01-08T17:12:07Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -2222,10 +1886,10 @@ metadata:
   annotations:
     kubectl.kubernetes.io/default-container: pxc
     percona.com/configuration-hash: d41d8cd98f00b204e9800998ecf8427e
-    percona.com/ssl-hash: f66b1b096edf625f42c763ec2cfe9d48
-    percona.com/ssl-internal-hash: fa96eb8cd901ad2c666c5f273ab1e3c2
+    percona.com/ssl-hash: 021439068769278113040d0abcfed6f6
+    percona.com/ssl-internal-hash: e6521cdb715e4a1757f39eb8f7ba71ab
     restarted: once
-  creationTimestamp: '2027-01-08T14:57:03Z'
+  creationTimestamp: '2027-01-08T17:19:50Z'
   generateName: orders-pxc-
   generation: 1
   labels:
@@ -2235,7 +1899,7 @@ metadata:
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-pxc-5ddd46f4d8
+    controller-revision-hash: orders-pxc-7dd4cffb7
     statefulset.kubernetes.io/pod-name: orders-pxc-0
   name: orders-pxc-0
   namespace: scenario-xtradb
@@ -2245,9 +1909,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-pxc
-    uid: dba32186-3743-41e1-ad46-d52df5e15edb
-  resourceVersion: '16855'
-  uid: 34229803-c65c-4a72-b40a-ac6ea2c8f645
+    uid: 0f2bf652-6275-4170-9cf0-feeec0e4463b
+  resourceVersion: '3758'
+  uid: 49530b7f-e294-47b8-a0ec-27bcdfe7a130
 spec:
   containers:
   - args:
@@ -2275,7 +1939,7 @@ spec:
           key: monitor
           name: internal-orders
     - name: CLUSTER_HASH
-      value: '4693630'
+      value: '1873878'
     - name: OPERATOR_ADMIN_PASSWORD
       valueFrom:
         secretKeyRef:
@@ -2444,27 +2108,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:04Z'
+    lastTransitionTime: '2027-01-08T17:19:52Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:05Z'
+    lastTransitionTime: '2027-01-08T17:19:52Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:23Z'
+    lastTransitionTime: '2027-01-08T17:20:09Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:23Z'
+    lastTransitionTime: '2027-01-08T17:20:09Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:03Z'
+    lastTransitionTime: '2027-01-08T17:19:51Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2478,7 +2142,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:57:06Z'
+        startedAt: '2027-01-08T17:19:52Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: datadir
@@ -2516,17 +2180,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:57:04Z'
+        finishedAt: '2027-01-08T17:19:52Z'
         reason: Completed
-        startedAt: '2027-01-08T14:57:04Z'
+        startedAt: '2027-01-08T17:19:51Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: datadir
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.88
+  podIP: 10.244.0.30
   qosClass: Burstable
-  startTime: '2027-01-08T14:57:03Z'
+  startTime: '2027-01-08T17:19:51Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -2534,10 +2198,10 @@ metadata:
   annotations:
     kubectl.kubernetes.io/default-container: pxc
     percona.com/configuration-hash: d41d8cd98f00b204e9800998ecf8427e
-    percona.com/ssl-hash: f66b1b096edf625f42c763ec2cfe9d48
-    percona.com/ssl-internal-hash: fa96eb8cd901ad2c666c5f273ab1e3c2
+    percona.com/ssl-hash: 021439068769278113040d0abcfed6f6
+    percona.com/ssl-internal-hash: e6521cdb715e4a1757f39eb8f7ba71ab
     restarted: once
-  creationTimestamp: '2027-01-08T14:56:31Z'
+  creationTimestamp: '2027-01-08T17:19:19Z'
   generateName: orders-pxc-
   generation: 1
   labels:
@@ -2547,7 +2211,7 @@ metadata:
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-pxc-5ddd46f4d8
+    controller-revision-hash: orders-pxc-7dd4cffb7
     statefulset.kubernetes.io/pod-name: orders-pxc-1
   name: orders-pxc-1
   namespace: scenario-xtradb
@@ -2557,9 +2221,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-pxc
-    uid: dba32186-3743-41e1-ad46-d52df5e15edb
-  resourceVersion: '16705'
-  uid: bcf2f962-ef2d-4c23-a58e-a73451cba398
+    uid: 0f2bf652-6275-4170-9cf0-feeec0e4463b
+  resourceVersion: '3606'
+  uid: 79fb39ad-f290-4fdd-9688-2099484fb67e
 spec:
   containers:
   - args:
@@ -2587,7 +2251,7 @@ spec:
           key: monitor
           name: internal-orders
     - name: CLUSTER_HASH
-      value: '4693630'
+      value: '1873878'
     - name: OPERATOR_ADMIN_PASSWORD
       valueFrom:
         secretKeyRef:
@@ -2756,27 +2420,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:35Z'
+    lastTransitionTime: '2027-01-08T17:19:21Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:35Z'
+    lastTransitionTime: '2027-01-08T17:19:21Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:50Z'
+    lastTransitionTime: '2027-01-08T17:19:38Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:50Z'
+    lastTransitionTime: '2027-01-08T17:19:38Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:31Z'
+    lastTransitionTime: '2027-01-08T17:19:19Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2790,7 +2454,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:56:35Z'
+        startedAt: '2027-01-08T17:19:21Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: datadir
@@ -2828,17 +2492,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:56:34Z'
+        finishedAt: '2027-01-08T17:19:20Z'
         reason: Completed
-        startedAt: '2027-01-08T14:56:34Z'
+        startedAt: '2027-01-08T17:19:20Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: datadir
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.87
+  podIP: 10.244.0.29
   qosClass: Burstable
-  startTime: '2027-01-08T14:56:31Z'
+  startTime: '2027-01-08T17:19:19Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -2846,10 +2510,10 @@ metadata:
   annotations:
     kubectl.kubernetes.io/default-container: pxc
     percona.com/configuration-hash: d41d8cd98f00b204e9800998ecf8427e
-    percona.com/ssl-hash: f66b1b096edf625f42c763ec2cfe9d48
-    percona.com/ssl-internal-hash: fa96eb8cd901ad2c666c5f273ab1e3c2
+    percona.com/ssl-hash: 021439068769278113040d0abcfed6f6
+    percona.com/ssl-internal-hash: e6521cdb715e4a1757f39eb8f7ba71ab
     restarted: once
-  creationTimestamp: '2027-01-08T14:55:59Z'
+  creationTimestamp: '2027-01-08T17:18:48Z'
   generateName: orders-pxc-
   generation: 1
   labels:
@@ -2859,7 +2523,7 @@ metadata:
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-pxc-5ddd46f4d8
+    controller-revision-hash: orders-pxc-7dd4cffb7
     statefulset.kubernetes.io/pod-name: orders-pxc-2
   name: orders-pxc-2
   namespace: scenario-xtradb
@@ -2869,9 +2533,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-pxc
-    uid: dba32186-3743-41e1-ad46-d52df5e15edb
-  resourceVersion: '16585'
-  uid: 4ad3b526-f118-4b75-bec4-ec21de73d8ea
+    uid: 0f2bf652-6275-4170-9cf0-feeec0e4463b
+  resourceVersion: '3456'
+  uid: dbc55771-1339-4ca1-9a84-d59926bda48b
 spec:
   containers:
   - args:
@@ -2899,7 +2563,7 @@ spec:
           key: monitor
           name: internal-orders
     - name: CLUSTER_HASH
-      value: '4693630'
+      value: '1873878'
     - name: OPERATOR_ADMIN_PASSWORD
       valueFrom:
         secretKeyRef:
@@ -3068,27 +2732,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:03Z'
+    lastTransitionTime: '2027-01-08T17:18:50Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:03Z'
+    lastTransitionTime: '2027-01-08T17:18:50Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:22Z'
+    lastTransitionTime: '2027-01-08T17:19:07Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:22Z'
+    lastTransitionTime: '2027-01-08T17:19:07Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:56:00Z'
+    lastTransitionTime: '2027-01-08T17:18:48Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -3102,7 +2766,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:56:04Z'
+        startedAt: '2027-01-08T17:18:51Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: datadir
@@ -3140,22 +2804,22 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:56:02Z'
+        finishedAt: '2027-01-08T17:18:50Z'
         reason: Completed
-        startedAt: '2027-01-08T14:56:02Z'
+        startedAt: '2027-01-08T17:18:50Z'
     volumeMounts:
     - mountPath: /var/lib/mysql
       name: datadir
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.86
+  podIP: 10.244.0.28
   qosClass: Burstable
-  startTime: '2027-01-08T14:56:00Z'
+  startTime: '2027-01-08T17:18:48Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T13:54:14Z'
+  creationTimestamp: '2027-01-08T17:11:56Z'
   generateName: percona-operator-pxc-operator-687d764c48-
   generation: 1
   labels:
@@ -3164,7 +2828,7 @@ metadata:
     app.kubernetes.io/name: percona-xtradb-cluster-operator
     app.kubernetes.io/part-of: percona-xtradb-cluster-operator
     pod-template-hash: 687d764c48
-  name: percona-operator-pxc-operator-687d764c48-km4mn
+  name: percona-operator-pxc-operator-687d764c48-tpmbh
   namespace: scenario-xtradb
   ownerReferences:
   - apiVersion: apps/v1
@@ -3172,9 +2836,9 @@ metadata:
     controller: true
     kind: ReplicaSet
     name: percona-operator-pxc-operator-687d764c48
-    uid: fc03efbe-d4ee-464d-8d5c-6b7de2d4bf0f
-  resourceVersion: '1695'
-  uid: b9b4bfe8-249c-4cee-b637-f2b8d6049b4c
+    uid: 68234b02-a029-462a-9b92-223f25e5ef64
+  resourceVersion: '1284'
+  uid: 41f3a054-f84c-4dae-920a-bad0852ea5c5
 spec:
   containers:
   - command:
@@ -3254,27 +2918,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:54:16Z'
+    lastTransitionTime: '2027-01-08T17:11:57Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:54:14Z'
+    lastTransitionTime: '2027-01-08T17:11:56Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:54:16Z'
+    lastTransitionTime: '2027-01-08T17:11:57Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:54:16Z'
+    lastTransitionTime: '2027-01-08T17:11:57Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:54:14Z'
+    lastTransitionTime: '2027-01-08T17:11:56Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -3293,2263 +2957,22 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:54:15Z'
+        startedAt: '2027-01-08T17:11:57Z'
     volumeMounts: []
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.14
+  podIP: 10.244.0.9
   qosClass: Burstable
-  startTime: '2027-01-08T13:54:14Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:00:49Z'
-  generateName: xb-cron-orders-store-20271814049-15si2-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-20271814049-15si2
-    percona.com/backup-name: cron-orders-store-20271814049-15si2
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-20271814049-15si2-fktjr
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-20271814049-15si2
-    uid: 6749f72a-9498-4bf5-b96e-163fedbfa61d
-  resourceVersion: '3626'
-  uid: 22c3f3dd-6e29-4676-b825-1bdc998fe863
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:00:49-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:00:54Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:00:51Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:00:49Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:00:49Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:00:49Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:00:52Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:00:52Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:00:50Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:00:50Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.30
-  qosClass: Burstable
-  startTime: '2027-01-08T14:00:49Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:29:48Z'
-  generateName: xb-cron-orders-store-202718141625-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718141625-q6fav
-    percona.com/backup-name: cron-orders-store-202718141625-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718141625-q6fav-g22r5
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718141625-q6fav
-    uid: 4707eece-7f9d-4621-8f43-16d8bb757969
-  resourceVersion: '10804'
-  uid: 16e1c29c-742d-4da2-86e9-3c3e1d31ec8f
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:16:25-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:29:54Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:29:50Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:29:52Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:29:52Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:29:48Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:29:52Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:29:51Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:29:50Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:29:50Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.63
-  qosClass: Burstable
-  startTime: '2027-01-08T14:29:48Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:32:23Z'
-  generateName: xb-cron-orders-store-202718143223-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718143223-q6fav
-    percona.com/backup-name: cron-orders-store-202718143223-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718143223-q6fav-pflcm
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718143223-q6fav
-    uid: 8d6515f8-bb3b-494b-80c7-0944a69a96bf
-  resourceVersion: '11684'
-  uid: 52602272-9446-4f5a-a38d-b66326eaf533
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:32:23-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:32:31Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:32:27Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:32:29Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:32:29Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:32:23Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:32:29Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:32:28Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:32:26Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:32:26Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.65
-  qosClass: Burstable
-  startTime: '2027-01-08T14:32:24Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:33:23Z'
-  generateName: xb-cron-orders-store-202718143323-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718143323-q6fav
-    percona.com/backup-name: cron-orders-store-202718143323-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718143323-q6fav-nqktr
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718143323-q6fav
-    uid: 61562f28-ea73-472d-8141-372315eb3455
-  resourceVersion: '11863'
-  uid: 438f3585-9a5a-44b9-bd5e-d99d4fe59bbc
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:33:23-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:32Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:26Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:30Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:30Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:23Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:33:29Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:33:27Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:33:26Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:33:26Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.66
-  qosClass: Burstable
-  startTime: '2027-01-08T14:33:23Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:35:23Z'
-  generateName: xb-cron-orders-store-202718143523-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718143523-q6fav
-    percona.com/backup-name: cron-orders-store-202718143523-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718143523-q6fav-db4nj
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718143523-q6fav
-    uid: 8de68d18-41c4-4001-b1b7-c11838836072
-  resourceVersion: '12382'
-  uid: 185683ed-f3f0-4828-bfef-efdbea916992
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:35:23-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:36:09Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:35:50Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:36:06Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:36:06Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:35:41Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:36:04Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:35:52Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:35:48Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:35:47Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.67
-  qosClass: Burstable
-  startTime: '2027-01-08T14:35:42Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:40:23Z'
-  generateName: xb-cron-orders-store-202718144023-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718144023-q6fav
-    percona.com/backup-name: cron-orders-store-202718144023-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718144023-q6fav-xq79v
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718144023-q6fav
-    uid: 30424cdd-f66c-4016-93bb-64ea19d12bbd
-  resourceVersion: '13050'
-  uid: d6dbb3f8-0f67-45c0-8f1b-5594a6b2d7f6
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:40:23-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:40:33Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:40:26Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:40:31Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:40:31Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:40:23Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:40:29Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:40:27Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:40:26Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:40:26Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.70
-  qosClass: Burstable
-  startTime: '2027-01-08T14:40:23Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:41:23Z'
-  generateName: xb-cron-orders-store-202718144123-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718144123-q6fav
-    percona.com/backup-name: cron-orders-store-202718144123-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718144123-q6fav-j9h9x
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718144123-q6fav
-    uid: 0cda35c6-4252-4724-8c71-13a750b3d848
-  resourceVersion: '13237'
-  uid: 5a7968ef-50cd-4576-8c17-81a4e1c0261d
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:41:23-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:41:34Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:41:28Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:41:32Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:41:32Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:41:23Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:41:32Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:41:29Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:41:26Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:41:26Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.71
-  qosClass: Burstable
-  startTime: '2027-01-08T14:41:23Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:42:23Z'
-  generateName: xb-cron-orders-store-202718144223-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718144223-q6fav
-    percona.com/backup-name: cron-orders-store-202718144223-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718144223-q6fav-6pkw2
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-202718144223-q6fav
-    uid: cfbe668f-7095-430d-bbf9-c80ddb178096
-  resourceVersion: '13436'
-  uid: 4fbd0825-aea0-4932-9a2a-718453fa4964
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:42:23-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:42:32Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:42:27Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:42:31Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:42:31Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:42:23Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:42:30Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:42:28Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:42:26Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:42:26Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.72
-  qosClass: Burstable
-  startTime: '2027-01-08T14:42:23Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:08:25Z'
-  generateName: xb-cron-orders-store-20271814825-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-20271814825-q6fav
-    percona.com/backup-name: cron-orders-store-20271814825-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-20271814825-q6fav-6xwgb
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-20271814825-q6fav
-    uid: 4575f806-1e82-4487-b75c-4ae2ad505e17
-  resourceVersion: '5598'
-  uid: 87b340ab-f423-46dc-93a6-33bc7d83b613
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:08:25-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:08:34Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:08:28Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:08:33Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:08:33Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:08:25Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:08:32Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:08:29Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:08:28Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:08:28Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.37
-  qosClass: Burstable
-  startTime: '2027-01-08T14:08:25Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:09:25Z'
-  generateName: xb-cron-orders-store-20271814925-q6fav-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-20271814925-q6fav
-    percona.com/backup-name: cron-orders-store-20271814925-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-20271814925-q6fav-prncp
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: xb-cron-orders-store-20271814925-q6fav
-    uid: 85429dae-159a-4234-8cae-25ceee94e226
-  resourceVersion: '5906'
-  uid: 0a0a75dc-9625-4caf-ac4a-6fa24a97580f
-spec:
-  containers:
-  - command:
-    - bash
-    - /opt/percona/backup/backup.sh
-    env:
-    - name: BACKUP_DIR
-      value: /backup
-    - name: PXC_SERVICE
-      value: orders-pxc
-    - name: PXC_PASS
-      valueFrom:
-        secretKeyRef:
-          key: xtrabackup
-          name: orders-secrets
-    - name: VERIFY_TLS
-      value: 'true'
-    - name: ACCESS_KEY_ID
-      valueFrom:
-        secretKeyRef:
-          key: AWS_ACCESS_KEY_ID
-          name: backup-credentials
-    - name: SECRET_ACCESS_KEY
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SECRET_ACCESS_KEY
-          name: backup-credentials
-    - name: S3_SESSION_TOKEN
-      valueFrom:
-        secretKeyRef:
-          key: AWS_SESSION_TOKEN
-          name: backup-credentials
-          optional: true
-    - name: DEFAULT_REGION
-      value: us-east-1
-    - name: ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: S3_BUCKET
-      value: backups
-    - name: S3_BUCKET_PATH
-      value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:09:25-full
-    image: percona/percona-xtradb-cluster:8.0.42-33.1
-    imagePullPolicy: IfNotPresent
-    name: xtrabackup
-    resources: {}
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  initContainers:
-  - command:
-    - /backup-init-entrypoint.sh
-    image: percona/proxysql2:2.7.3
-    imagePullPolicy: IfNotPresent
-    name: backup-init
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 1001
-    supplementalGroups:
-    - 1001
-  serviceAccount: default
-  serviceAccountName: default
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - emptyDir: {}
-    name: bin
-  - name: ssl
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl
-  - name: ssl-internal
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-ssl-internal
-  - name: vault-keyring-secret
-    secret:
-      defaultMode: 420
-      optional: true
-      secretName: orders-vault
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:09:33Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:09:29Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:09:31Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:09:31Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:09:25Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/mariadb:e2e
-    lastState: {}
-    name: xtrabackup
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:09:30Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:09:29Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-    - mountPath: /etc/mysql/ssl
-      name: ssl
-    - mountPath: /etc/mysql/ssl-internal
-      name: ssl-internal
-    - mountPath: /etc/mysql/vault-keyring-secret
-      name: vault-keyring-secret
-  hostIP: 10.244.0.1
-  initContainerStatuses:
-  - image: percona/proxysql2:2.7.3
-    lastState: {}
-    name: backup-init
-    ready: true
-    resources:
-      limits:
-        cpu: 50m
-        memory: 50M
-      requests:
-        cpu: 50m
-        memory: 50M
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:09:28Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:09:28Z'
-    volumeMounts:
-    - mountPath: /opt/percona
-      name: bin
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.40
-  qosClass: Burstable
-  startTime: '2027-01-08T14:09:25Z'
+  startTime: '2027-01-08T17:11:56Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 00a23023-d369-4d34-a809-8b8f5ccd06c7
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:45Z'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:12:00Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -5558,11 +2981,10 @@ metadata:
     app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
-    firebreak.dev/volume-created: '1799416390'
   name: datadir-orders-pxc-0
   namespace: scenario-xtradb
-  resourceVersion: '14920'
-  uid: 5ef4098e-97cb-481f-9664-50f9552ceec7
+  resourceVersion: '1328'
+  uid: a5fdd420-6242-48dd-9382-2323f2b25c17
 spec:
   accessModes:
   - ReadWriteOnce
@@ -5571,7 +2993,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
-  volumeName: scenario-xtradb-7
+  volumeName: scenario-xtradb-5
 status:
   accessModes:
   - ReadWriteOnce
@@ -5583,10 +3005,9 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 00a23023-d369-4d34-a809-8b8f5ccd06c7
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:46Z'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:12:21Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -5595,11 +3016,45 @@ metadata:
     app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
-    firebreak.dev/volume-created: '1799416390'
   name: datadir-orders-pxc-1
   namespace: scenario-xtradb
-  resourceVersion: '14935'
-  uid: 34871d54-991d-4d96-93db-d5184fca41db
+  resourceVersion: '1650'
+  uid: cbbbba61-aa10-4817-b13d-bd8efc0c96b0
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 1Gi
+  storageClassName: scenario-xtradb
+  volumeMode: Filesystem
+  volumeName: scenario-xtradb-13
+status:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:12:39Z'
+  finalizers:
+  - kubernetes.io/pvc-protection
+  labels:
+    app.kubernetes.io/component: pxc
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
+    app.kubernetes.io/name: percona-xtradb-cluster
+    app.kubernetes.io/part-of: percona-xtradb-cluster
+  name: datadir-orders-pxc-2
+  namespace: scenario-xtradb
+  resourceVersion: '1784'
+  uid: 88f935c0-3554-4abc-adf8-fa6887dee606
 spec:
   accessModes:
   - ReadWriteOnce
@@ -5620,10 +3075,9 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 00a23023-d369-4d34-a809-8b8f5ccd06c7
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:47Z'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:14:47Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -5632,11 +3086,10 @@ metadata:
     app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
-    firebreak.dev/volume-created: '1799416390'
-  name: datadir-orders-pxc-2
+  name: datadir-orders-pxc-3
   namespace: scenario-xtradb
-  resourceVersion: '14950'
-  uid: e0a429ab-2368-4d22-b7ab-8b7f3cacaa83
+  resourceVersion: '2290'
+  uid: cd1ef9d9-c748-42a7-a5c7-19893dfa7f8e
 spec:
   accessModes:
   - ReadWriteOnce
@@ -5645,7 +3098,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
-  volumeName: scenario-xtradb-11
+  volumeName: scenario-xtradb-8
 status:
   accessModes:
   - ReadWriteOnce
@@ -5657,10 +3110,9 @@ apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 00a23023-d369-4d34-a809-8b8f5ccd06c7
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:49:48Z'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:15:08Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -5669,11 +3121,10 @@ metadata:
     app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
     app.kubernetes.io/name: percona-xtradb-cluster
     app.kubernetes.io/part-of: percona-xtradb-cluster
-    firebreak.dev/volume-created: '1799416390'
-  name: datadir-orders-pxc-3
+  name: datadir-orders-pxc-4
   namespace: scenario-xtradb
-  resourceVersion: '14963'
-  uid: 36fd4f7d-f2ae-4d22-acc2-1064efe3300a
+  resourceVersion: '2381'
+  uid: 21ec13a7-3ec4-49ba-944b-7c8f2dbd4f85
 spec:
   accessModes:
   - ReadWriteOnce
@@ -5682,7 +3133,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-xtradb
   volumeMode: Filesystem
-  volumeName: scenario-xtradb-4
+  volumeName: scenario-xtradb-2
 status:
   accessModes:
   - ReadWriteOnce
@@ -5695,7 +3146,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im15c3FsIiwicG9ydCI6MzMwNiwidGFyZ2V0UG9ydCI6MzMwNn0seyJuYW1lIjoicHJveHktcHJvdG9jb2wiLCJwb3J0IjozMzA5LCJ0YXJnZXRQb3J0IjozMzA5fSx7Im5hbWUiOiJteXNxbC1hZG1pbiIsInBvcnQiOjMzMDYyLCJ0YXJnZXRQb3J0IjozMzA2Mn0seyJuYW1lIjoibXlzcWx4IiwicG9ydCI6MzMwNjAsInRhcmdldFBvcnQiOjMzMDYwfSx7Im5hbWUiOiJzdGF0cyIsInBvcnQiOjg0MDQsInRhcmdldFBvcnQiOjg0MDR9XSwic2VsZWN0b3IiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoiaGFwcm94eSIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn0sInR5cGUiOiJDbHVzdGVySVAiLCJpbnRlcm5hbFRyYWZmaWNQb2xpY3kiOiJDbHVzdGVyIn0=
-  creationTimestamp: '2027-01-08T14:49:53Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/instance: orders
@@ -5709,13 +3160,13 @@ metadata:
     controller: true
     kind: PerconaXtraDBCluster
     name: orders
-    uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
-  resourceVersion: '15013'
-  uid: ea68a292-c83c-4bfd-aa96-ed5f3d67ceb0
+    uid: bafca53f-6e53-440f-a633-1f261c9e83c9
+  resourceVersion: '1343'
+  uid: 35424064-84bc-4910-9cf6-2cc98a47b6c0
 spec:
-  clusterIP: 10.96.0.115
+  clusterIP: 10.96.0.18
   clusterIPs:
-  - 10.96.0.115
+  - 10.96.0.18
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -5757,7 +3208,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im15c3FsLXJlcGxpY2FzIiwicG9ydCI6MzMwNiwidGFyZ2V0UG9ydCI6MzMwN31dLCJzZWxlY3RvciI6eyJhcHAua3ViZXJuZXRlcy5pby9jb21wb25lbnQiOiJoYXByb3h5IiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifSwidHlwZSI6IkNsdXN0ZXJJUCIsImludGVybmFsVHJhZmZpY1BvbGljeSI6IkNsdXN0ZXIifQ==
-  creationTimestamp: '2027-01-08T14:49:53Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/instance: orders
@@ -5771,13 +3222,13 @@ metadata:
     controller: true
     kind: PerconaXtraDBCluster
     name: orders
-    uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
-  resourceVersion: '15022'
-  uid: 079553df-f1b5-4791-ae56-182d38604901
+    uid: bafca53f-6e53-440f-a633-1f261c9e83c9
+  resourceVersion: '1347'
+  uid: b168881f-7b06-4647-aa2b-bdcc14cc858f
 spec:
-  clusterIP: 10.96.0.17
+  clusterIP: 10.96.0.217
   clusterIPs:
-  - 10.96.0.17
+  - 10.96.0.217
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -5803,7 +3254,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im15c3FsIiwicG9ydCI6MzMwNiwidGFyZ2V0UG9ydCI6MH0seyJuYW1lIjoibXlzcWwtYWRtaW4iLCJwb3J0IjozMzA2MiwidGFyZ2V0UG9ydCI6MH0seyJuYW1lIjoibXlzcWx4IiwicG9ydCI6MzMwNjAsInRhcmdldFBvcnQiOjB9XSwic2VsZWN0b3IiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoicHhjIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifSwiY2x1c3RlcklQIjoiTm9uZSJ9
-  creationTimestamp: '2027-01-08T14:49:53Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: pxc
     app.kubernetes.io/instance: orders
@@ -5817,9 +3268,9 @@ metadata:
     controller: true
     kind: PerconaXtraDBCluster
     name: orders
-    uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
-  resourceVersion: '15003'
-  uid: 2d810099-a514-4a03-933b-bdfeb57b266b
+    uid: bafca53f-6e53-440f-a633-1f261c9e83c9
+  resourceVersion: '1334'
+  uid: 5ed118f9-0dbc-4468-86d9-4b979b9ae6ae
 spec:
   clusterIP: None
   clusterIPs:
@@ -5857,7 +3308,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im15c3FsIiwicG9ydCI6MzMwNiwidGFyZ2V0UG9ydCI6MH0seyJuYW1lIjoibXlzcWwtYWRtaW4iLCJwb3J0IjozMzA2MiwidGFyZ2V0UG9ydCI6MH0seyJuYW1lIjoibXlzcWx4IiwicG9ydCI6MzMwNjAsInRhcmdldFBvcnQiOjB9XSwic2VsZWN0b3IiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoicHhjIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS14dHJhZGItY2x1c3Rlci1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIifSwiY2x1c3RlcklQIjoiTm9uZSIsInB1Ymxpc2hOb3RSZWFkeUFkZHJlc3NlcyI6dHJ1ZX0=
-  creationTimestamp: '2027-01-08T14:49:53Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: pxc
     app.kubernetes.io/instance: orders
@@ -5871,9 +3322,9 @@ metadata:
     controller: true
     kind: PerconaXtraDBCluster
     name: orders
-    uid: 69d2bb73-a083-4f1e-bc32-e206d27e5f44
-  resourceVersion: '15005'
-  uid: e25abc32-2b7e-4ed9-9440-29106ce38339
+    uid: bafca53f-6e53-440f-a633-1f261c9e83c9
+  resourceVersion: '1337'
+  uid: 2f058b05-79e1-45eb-8d63-1e8116f6d771
 spec:
   clusterIP: None
   clusterIPs:
@@ -5911,8 +3362,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLWhhcHJveHkiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby14dHJhZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoiaGFwcm94eSIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLWhhcHJveHkiLCJ1aWQiOiIxZGRhODk5MC0wZjQxLTRmMWItYTRkNy1iMTI4ODMyZDAwOGYiLCJjb250cm9sbGVyIjp0cnVlfV19LCJzcGVjIjp7InNlbGVjdG9yIjp7Im1hdGNoTGFiZWxzIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2NvbXBvbmVudCI6ImhhcHJveHkiLCJhcHAua3ViZXJuZXRlcy5pby9pbnN0YW5jZSI6Im9yZGVycyIsImFwcC5rdWJlcm5ldGVzLmlvL21hbmFnZWQtYnkiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyLW9wZXJhdG9yIiwiYXBwLmt1YmVybmV0ZXMuaW8vbmFtZSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIiLCJhcHAua3ViZXJuZXRlcy5pby9wYXJ0LW9mIjoicGVyY29uYS14dHJhZGItY2x1c3RlciJ9fSwibWF4VW5hdmFpbGFibGUiOjF9LCJzdGF0dXMiOnsiZGlzcnVwdGlvbnNBbGxvd2VkIjowLCJjdXJyZW50SGVhbHRoeSI6MCwiZGVzaXJlZEhlYWx0aHkiOjAsImV4cGVjdGVkUG9kcyI6MH19
-  creationTimestamp: '2027-01-08T14:49:54Z'
+    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLWhhcHJveHkiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby14dHJhZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoiaGFwcm94eSIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLWhhcHJveHkiLCJ1aWQiOiJhNDU5NjVlOC1jNjI2LTQzYTktOWE1YS1hNDkzM2I5MDhlNWQiLCJjb250cm9sbGVyIjp0cnVlfV19LCJzcGVjIjp7InNlbGVjdG9yIjp7Im1hdGNoTGFiZWxzIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2NvbXBvbmVudCI6ImhhcHJveHkiLCJhcHAua3ViZXJuZXRlcy5pby9pbnN0YW5jZSI6Im9yZGVycyIsImFwcC5rdWJlcm5ldGVzLmlvL21hbmFnZWQtYnkiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyLW9wZXJhdG9yIiwiYXBwLmt1YmVybmV0ZXMuaW8vbmFtZSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIiLCJhcHAua3ViZXJuZXRlcy5pby9wYXJ0LW9mIjoicGVyY29uYS14dHJhZGItY2x1c3RlciJ9fSwibWF4VW5hdmFpbGFibGUiOjF9LCJzdGF0dXMiOnsiZGlzcnVwdGlvbnNBbGxvd2VkIjowLCJjdXJyZW50SGVhbHRoeSI6MCwiZGVzaXJlZEhlYWx0aHkiOjAsImV4cGVjdGVkUG9kcyI6MH19
+  creationTimestamp: '2027-01-08T17:12:01Z'
   generation: 1
   labels:
     app.kubernetes.io/component: haproxy
@@ -5927,9 +3378,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-haproxy
-    uid: 1dda8990-0f41-4f1b-a4d7-b128832d008f
-  resourceVersion: '15384'
-  uid: 34f44173-70e3-4802-97a6-b9dd4daba81d
+    uid: a45965e8-c626-43a9-9a5a-a4933b908e5d
+  resourceVersion: '1610'
+  uid: f6064361-7da0-45e3-96bb-21ef6eb25666
 spec:
   maxUnavailable: 1
   selector:
@@ -5941,7 +3392,7 @@ spec:
       app.kubernetes.io/part-of: percona-xtradb-cluster
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:51:05Z'
+  - lastTransitionTime: '2027-01-08T17:12:14Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -5957,8 +3408,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLXB4YyIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXh0cmFkYiIsImxhYmVscyI6eyJhcHAua3ViZXJuZXRlcy5pby9jb21wb25lbnQiOiJweGMiLCJhcHAua3ViZXJuZXRlcy5pby9pbnN0YW5jZSI6Im9yZGVycyIsImFwcC5rdWJlcm5ldGVzLmlvL21hbmFnZWQtYnkiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyLW9wZXJhdG9yIiwiYXBwLmt1YmVybmV0ZXMuaW8vbmFtZSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIiLCJhcHAua3ViZXJuZXRlcy5pby9wYXJ0LW9mIjoicGVyY29uYS14dHJhZGItY2x1c3RlciJ9LCJvd25lclJlZmVyZW5jZXMiOlt7ImFwaVZlcnNpb24iOiJhcHBzL3YxIiwia2luZCI6IlN0YXRlZnVsU2V0IiwibmFtZSI6Im9yZGVycy1weGMiLCJ1aWQiOiJkYmEzMjE4Ni0zNzQzLTQxZTEtYWQ0Ni1kNTJkZjVlMTVlZGIiLCJjb250cm9sbGVyIjp0cnVlfV19LCJzcGVjIjp7InNlbGVjdG9yIjp7Im1hdGNoTGFiZWxzIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2NvbXBvbmVudCI6InB4YyIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
-  creationTimestamp: '2027-01-08T14:49:53Z'
+    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLXB4YyIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXh0cmFkYiIsImxhYmVscyI6eyJhcHAua3ViZXJuZXRlcy5pby9jb21wb25lbnQiOiJweGMiLCJhcHAua3ViZXJuZXRlcy5pby9pbnN0YW5jZSI6Im9yZGVycyIsImFwcC5rdWJlcm5ldGVzLmlvL21hbmFnZWQtYnkiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyLW9wZXJhdG9yIiwiYXBwLmt1YmVybmV0ZXMuaW8vbmFtZSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXIiLCJhcHAua3ViZXJuZXRlcy5pby9wYXJ0LW9mIjoicGVyY29uYS14dHJhZGItY2x1c3RlciJ9LCJvd25lclJlZmVyZW5jZXMiOlt7ImFwaVZlcnNpb24iOiJhcHBzL3YxIiwia2luZCI6IlN0YXRlZnVsU2V0IiwibmFtZSI6Im9yZGVycy1weGMiLCJ1aWQiOiIwZjJiZjY1Mi02Mjc1LTQxNzAtOWNmMC1mZWVlYzBlNDQ2M2IiLCJjb250cm9sbGVyIjp0cnVlfV19LCJzcGVjIjp7InNlbGVjdG9yIjp7Im1hdGNoTGFiZWxzIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2NvbXBvbmVudCI6InB4YyIsImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEteHRyYWRiLWNsdXN0ZXItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS14dHJhZGItY2x1c3RlciIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXh0cmFkYi1jbHVzdGVyIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
+  creationTimestamp: '2027-01-08T17:12:02Z'
   generation: 1
   labels:
     app.kubernetes.io/component: pxc
@@ -5973,9 +3424,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-pxc
-    uid: dba32186-3743-41e1-ad46-d52df5e15edb
-  resourceVersion: '16856'
-  uid: f1f987e5-bd7a-4194-9bf3-bf4a057c6441
+    uid: 0f2bf652-6275-4170-9cf0-feeec0e4463b
+  resourceVersion: '3760'
+  uid: 89e63e31-f9c6-4850-bf33-20212002874c
 spec:
   maxUnavailable: 1
   selector:
@@ -5987,7 +3438,7 @@ spec:
       app.kubernetes.io/part-of: percona-xtradb-cluster
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:57:23Z'
+  - lastTransitionTime: '2027-01-08T17:20:10Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -5999,1728 +3450,12 @@ status:
   expectedPods: 3
   observedGeneration: 1
 ---
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:00:49Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-20271814049-15si2
-    percona.com/backup-name: cron-orders-store-20271814049-15si2
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-20271814049-15si2
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-20271814049-15si2
-    uid: 29c417af-7f87-4fbf-9029-d472fa8c2f80
-  resourceVersion: '3651'
-  uid: 6749f72a-9498-4bf5-b96e-163fedbfa61d
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-20271814049-15si2
-      percona.com/backup-name: cron-orders-store-20271814049-15si2
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-20271814049-15si2
-        percona.com/backup-name: cron-orders-store-20271814049-15si2
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:00:49-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:00:56Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:00:56Z'
-    lastTransitionTime: '2027-01-08T14:00:56Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:00:57Z'
-    lastTransitionTime: '2027-01-08T14:00:57Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:00:49Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:16:25Z'
-  generation: 3
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718141625-q6fav
-    percona.com/backup-name: cron-orders-store-202718141625-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718141625-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718141625-q6fav
-    uid: 6b9a719d-bb4c-4a09-8620-7a40876e1e7e
-  resourceVersion: '10820'
-  uid: 4707eece-7f9d-4621-8f43-16d8bb757969
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718141625-q6fav
-      percona.com/backup-name: cron-orders-store-202718141625-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718141625-q6fav
-        percona.com/backup-name: cron-orders-store-202718141625-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:16:25-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:29:55Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:29:48Z'
-    lastTransitionTime: '2027-01-08T14:29:48Z'
-    message: Job resumed
-    reason: JobResumed
-    status: 'False'
-    type: Suspended
-  - lastProbeTime: '2027-01-08T14:29:55Z'
-    lastTransitionTime: '2027-01-08T14:29:55Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:29:55Z'
-    lastTransitionTime: '2027-01-08T14:29:55Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:29:48Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:32:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718143223-q6fav
-    percona.com/backup-name: cron-orders-store-202718143223-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718143223-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718143223-q6fav
-    uid: eeda9fa1-67a9-457c-9b73-69fce27dd68e
-  resourceVersion: '11697'
-  uid: 8d6515f8-bb3b-494b-80c7-0944a69a96bf
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718143223-q6fav
-      percona.com/backup-name: cron-orders-store-202718143223-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718143223-q6fav
-        percona.com/backup-name: cron-orders-store-202718143223-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:32:23-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:32:32Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:32:32Z'
-    lastTransitionTime: '2027-01-08T14:32:32Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:32:32Z'
-    lastTransitionTime: '2027-01-08T14:32:32Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:32:23Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:33:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718143323-q6fav
-    percona.com/backup-name: cron-orders-store-202718143323-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718143323-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718143323-q6fav
-    uid: 80532ef9-bddb-439c-ba35-1b3d8a4e80cb
-  resourceVersion: '11868'
-  uid: 61562f28-ea73-472d-8141-372315eb3455
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718143323-q6fav
-      percona.com/backup-name: cron-orders-store-202718143323-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718143323-q6fav
-        percona.com/backup-name: cron-orders-store-202718143323-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:33:23-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:33:33Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:33:33Z'
-    lastTransitionTime: '2027-01-08T14:33:33Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:33:33Z'
-    lastTransitionTime: '2027-01-08T14:33:33Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:33:23Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:35:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718143523-q6fav
-    percona.com/backup-name: cron-orders-store-202718143523-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718143523-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718143523-q6fav
-    uid: d2771e79-b801-4e3d-80e9-120e1b89ffae
-  resourceVersion: '12387'
-  uid: 8de68d18-41c4-4001-b1b7-c11838836072
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718143523-q6fav
-      percona.com/backup-name: cron-orders-store-202718143523-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718143523-q6fav
-        percona.com/backup-name: cron-orders-store-202718143523-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:35:23-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:36:11Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:36:11Z'
-    lastTransitionTime: '2027-01-08T14:36:11Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:36:14Z'
-    lastTransitionTime: '2027-01-08T14:36:14Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:35:23Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:40:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718144023-q6fav
-    percona.com/backup-name: cron-orders-store-202718144023-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718144023-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718144023-q6fav
-    uid: 9dc5a278-e116-47a5-a60d-ab1bd5a31cba
-  resourceVersion: '13063'
-  uid: 30424cdd-f66c-4016-93bb-64ea19d12bbd
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718144023-q6fav
-      percona.com/backup-name: cron-orders-store-202718144023-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718144023-q6fav
-        percona.com/backup-name: cron-orders-store-202718144023-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:40:23-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:40:34Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:40:34Z'
-    lastTransitionTime: '2027-01-08T14:40:34Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:40:34Z'
-    lastTransitionTime: '2027-01-08T14:40:34Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:40:23Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:41:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718144123-q6fav
-    percona.com/backup-name: cron-orders-store-202718144123-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718144123-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718144123-q6fav
-    uid: 3645c44a-2dd7-48ab-a3f6-92cc8a1df7e1
-  resourceVersion: '13271'
-  uid: 0cda35c6-4252-4724-8c71-13a750b3d848
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718144123-q6fav
-      percona.com/backup-name: cron-orders-store-202718144123-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718144123-q6fav
-        percona.com/backup-name: cron-orders-store-202718144123-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:41:23-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:41:34Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:41:34Z'
-    lastTransitionTime: '2027-01-08T14:41:34Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:41:34Z'
-    lastTransitionTime: '2027-01-08T14:41:34Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:41:23Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:42:23Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-202718144223-q6fav
-    percona.com/backup-name: cron-orders-store-202718144223-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-202718144223-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-202718144223-q6fav
-    uid: e61238df-70f5-430c-906c-c1e809e393de
-  resourceVersion: '13440'
-  uid: cfbe668f-7095-430d-bbf9-c80ddb178096
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-202718144223-q6fav
-      percona.com/backup-name: cron-orders-store-202718144223-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-202718144223-q6fav
-        percona.com/backup-name: cron-orders-store-202718144223-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:42:23-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:42:33Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:42:33Z'
-    lastTransitionTime: '2027-01-08T14:42:33Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:42:34Z'
-    lastTransitionTime: '2027-01-08T14:42:34Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:42:23Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:08:25Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-20271814825-q6fav
-    percona.com/backup-name: cron-orders-store-20271814825-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-20271814825-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-20271814825-q6fav
-    uid: d5318e0f-754a-4ad0-ab09-71cdd77dc672
-  resourceVersion: '5613'
-  uid: 4575f806-1e82-4487-b75c-4ae2ad505e17
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-20271814825-q6fav
-      percona.com/backup-name: cron-orders-store-20271814825-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-20271814825-q6fav
-        percona.com/backup-name: cron-orders-store-20271814825-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:08:25-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:08:35Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:08:35Z'
-    lastTransitionTime: '2027-01-08T14:08:35Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:08:35Z'
-    lastTransitionTime: '2027-01-08T14:08:35Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:08:25Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  creationTimestamp: '2027-01-08T14:09:25Z'
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-    app.kubernetes.io/name: percona-xtradb-cluster
-    app.kubernetes.io/part-of: percona-xtradb-cluster
-    percona.com/backup-job-name: xb-cron-orders-store-20271814925-q6fav
-    percona.com/backup-name: cron-orders-store-20271814925-q6fav
-    percona.com/backup-type: xtrabackup
-    percona.com/cluster: orders
-  name: xb-cron-orders-store-20271814925-q6fav
-  namespace: scenario-xtradb
-  ownerReferences:
-  - apiVersion: pxc.percona.com/v1
-    controller: true
-    kind: PerconaXtraDBClusterBackup
-    name: cron-orders-store-20271814925-q6fav
-    uid: 4780a34e-cdcb-4dbc-916a-91e198a8f023
-  resourceVersion: '5909'
-  uid: 85429dae-159a-4234-8cae-25ceee94e226
-spec:
-  backoffLimit: 10
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: true
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      app.kubernetes.io/instance: orders
-      app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-      app.kubernetes.io/name: percona-xtradb-cluster
-      app.kubernetes.io/part-of: percona-xtradb-cluster
-      percona.com/backup-job-name: xb-cron-orders-store-20271814925-q6fav
-      percona.com/backup-name: cron-orders-store-20271814925-q6fav
-      percona.com/backup-type: xtrabackup
-      percona.com/cluster: orders
-  suspend: false
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: orders
-        app.kubernetes.io/managed-by: percona-xtradb-cluster-operator
-        app.kubernetes.io/name: percona-xtradb-cluster
-        app.kubernetes.io/part-of: percona-xtradb-cluster
-        percona.com/backup-job-name: xb-cron-orders-store-20271814925-q6fav
-        percona.com/backup-name: cron-orders-store-20271814925-q6fav
-        percona.com/backup-type: xtrabackup
-        percona.com/cluster: orders
-    spec:
-      containers:
-      - command:
-        - bash
-        - /opt/percona/backup/backup.sh
-        env:
-        - name: BACKUP_DIR
-          value: /backup
-        - name: PXC_SERVICE
-          value: orders-pxc
-        - name: PXC_PASS
-          valueFrom:
-            secretKeyRef:
-              key: xtrabackup
-              name: orders-secrets
-        - name: VERIFY_TLS
-          value: 'true'
-        - name: ACCESS_KEY_ID
-          valueFrom:
-            secretKeyRef:
-              key: AWS_ACCESS_KEY_ID
-              name: backup-credentials
-        - name: SECRET_ACCESS_KEY
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SECRET_ACCESS_KEY
-              name: backup-credentials
-        - name: S3_SESSION_TOKEN
-          valueFrom:
-            secretKeyRef:
-              key: AWS_SESSION_TOKEN
-              name: backup-credentials
-              optional: true
-        - name: DEFAULT_REGION
-          value: us-east-1
-        - name: ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: S3_BUCKET
-          value: backups
-        - name: S3_BUCKET_PATH
-          value: scenario-xtradb/orders/20270108-b25602ca/full/orders-2027-01-08-14:09:25-full
-        image: percona/percona-xtradb-cluster:8.0.42-33.1
-        imagePullPolicy: IfNotPresent
-        name: xtrabackup
-        resources: {}
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-        - mountPath: /etc/mysql/ssl
-          name: ssl
-        - mountPath: /etc/mysql/ssl-internal
-          name: ssl-internal
-        - mountPath: /etc/mysql/vault-keyring-secret
-          name: vault-keyring-secret
-      dnsPolicy: ClusterFirst
-      initContainers:
-      - command:
-        - /backup-init-entrypoint.sh
-        image: percona/proxysql2:2.7.3
-        imagePullPolicy: IfNotPresent
-        name: backup-init
-        resources:
-          limits:
-            cpu: 50m
-            memory: 50M
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-        volumeMounts:
-        - mountPath: /opt/percona
-          name: bin
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext:
-        fsGroup: 1001
-        supplementalGroups:
-        - 1001
-      terminationGracePeriodSeconds: 30
-      volumes:
-      - emptyDir: {}
-        name: bin
-      - name: ssl
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl
-      - name: ssl-internal
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-ssl-internal
-      - name: vault-keyring-secret
-        secret:
-          defaultMode: 420
-          optional: true
-          secretName: orders-vault
-status:
-  completionTime: '2027-01-08T14:09:35Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:09:35Z'
-    lastTransitionTime: '2027-01-08T14:09:35Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:09:35Z'
-    lastTransitionTime: '2027-01-08T14:09:35Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:09:25Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:51:05Z'
-  creationTimestamp: '2027-01-08T14:49:53Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:12:14Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/instance: orders
@@ -7730,26 +3465,26 @@ metadata:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders-haproxy
   namespace: scenario-xtradb
-  resourceVersion: '15386'
-  uid: 1ea1075b-0878-4159-9744-f32f05ac33de
+  resourceVersion: '1611'
+  uid: 3f6daebb-da42-420c-847d-cb6d065edca1
 subsets:
 - addresses:
   - hostname: orders-haproxy-0
-    ip: 10.244.0.80
+    ip: 10.244.0.10
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-haproxy-0
       namespace: scenario-xtradb
-      uid: 82b54ef1-361a-4789-9c52-66df4c0bd052
+      uid: 1cdbb67a-e62d-479c-ba8b-fc05a7ef3fc2
   - hostname: orders-haproxy-1
-    ip: 10.244.0.83
+    ip: 10.244.0.13
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-haproxy-1
       namespace: scenario-xtradb
-      uid: 50ef5f30-6088-47e2-bc1c-3be5c0bf7bb9
+      uid: 9be8635a-fcfc-4d73-b630-43744fb3b9e5
   ports:
   - name: stats
     port: 8404
@@ -7771,8 +3506,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:51:05Z'
-  creationTimestamp: '2027-01-08T14:49:54Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:12:14Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: haproxy
     app.kubernetes.io/instance: orders
@@ -7782,24 +3517,24 @@ metadata:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders-haproxy-replicas
   namespace: scenario-xtradb
-  resourceVersion: '15387'
-  uid: c41901a4-af7d-4d23-b7af-160b3eb15643
+  resourceVersion: '1609'
+  uid: decee34a-2766-453e-aae8-17541665e216
 subsets:
 - addresses:
-  - ip: 10.244.0.80
+  - ip: 10.244.0.10
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-haproxy-0
       namespace: scenario-xtradb
-      uid: 82b54ef1-361a-4789-9c52-66df4c0bd052
-  - ip: 10.244.0.83
+      uid: 1cdbb67a-e62d-479c-ba8b-fc05a7ef3fc2
+  - ip: 10.244.0.13
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-haproxy-1
       namespace: scenario-xtradb
-      uid: 50ef5f30-6088-47e2-bc1c-3be5c0bf7bb9
+      uid: 9be8635a-fcfc-4d73-b630-43744fb3b9e5
   ports:
   - name: mysql-replicas
     port: 3307
@@ -7809,8 +3544,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:57:23Z'
-  creationTimestamp: '2027-01-08T14:49:53Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:20:09Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: pxc
     app.kubernetes.io/instance: orders
@@ -7821,34 +3556,34 @@ metadata:
     service.kubernetes.io/headless: ''
   name: orders-pxc
   namespace: scenario-xtradb
-  resourceVersion: '16859'
-  uid: abff1e6e-664e-4363-9d9a-00c2e9ddbcb5
+  resourceVersion: '3761'
+  uid: d3882308-ccb5-4a16-8691-421dfb4dc95e
 subsets:
 - addresses:
   - hostname: orders-pxc-2
-    ip: 10.244.0.86
+    ip: 10.244.0.28
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-pxc-2
       namespace: scenario-xtradb
-      uid: 4ad3b526-f118-4b75-bec4-ec21de73d8ea
+      uid: dbc55771-1339-4ca1-9a84-d59926bda48b
   - hostname: orders-pxc-1
-    ip: 10.244.0.87
+    ip: 10.244.0.29
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-pxc-1
       namespace: scenario-xtradb
-      uid: bcf2f962-ef2d-4c23-a58e-a73451cba398
+      uid: 79fb39ad-f290-4fdd-9688-2099484fb67e
   - hostname: orders-pxc-0
-    ip: 10.244.0.88
+    ip: 10.244.0.30
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-pxc-0
       namespace: scenario-xtradb
-      uid: 34229803-c65c-4a72-b40a-ac6ea2c8f645
+      uid: 49530b7f-e294-47b8-a0ec-27bcdfe7a130
   ports:
   - name: mysql-admin
     port: 33062
@@ -7864,8 +3599,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:57:03Z'
-  creationTimestamp: '2027-01-08T14:49:53Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:19:51Z'
+  creationTimestamp: '2027-01-08T17:12:01Z'
   labels:
     app.kubernetes.io/component: pxc
     app.kubernetes.io/instance: orders
@@ -7876,31 +3611,31 @@ metadata:
     service.kubernetes.io/headless: ''
   name: orders-pxc-unready
   namespace: scenario-xtradb
-  resourceVersion: '16787'
-  uid: 01bf17b6-29a0-4d69-bc86-50d899bcbbef
+  resourceVersion: '3694'
+  uid: 01c74ecc-c0ef-40e7-b271-58254efe77bb
 subsets:
 - addresses:
-  - ip: 10.244.0.86
+  - ip: 10.244.0.28
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-pxc-2
       namespace: scenario-xtradb
-      uid: 4ad3b526-f118-4b75-bec4-ec21de73d8ea
-  - ip: 10.244.0.87
+      uid: dbc55771-1339-4ca1-9a84-d59926bda48b
+  - ip: 10.244.0.29
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-pxc-1
       namespace: scenario-xtradb
-      uid: bcf2f962-ef2d-4c23-a58e-a73451cba398
-  - ip: 10.244.0.88
+      uid: 79fb39ad-f290-4fdd-9688-2099484fb67e
+  - ip: 10.244.0.30
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-pxc-0
       namespace: scenario-xtradb
-      uid: 34229803-c65c-4a72-b40a-ac6ea2c8f645
+      uid: 49530b7f-e294-47b8-a0ec-27bcdfe7a130
   ports:
   - name: mysql-admin
     port: 33062
