@@ -1,4 +1,4 @@
-"""firebreak with the real mariadb-operator. The witnesses are SQL on each server and the audit log."""
+"""Servers of the real mariadb-operator that hang, which the scenario does not cover. The witness is SQL on each."""
 
 import time
 from collections.abc import Iterator
@@ -7,7 +7,7 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from conformance.cluster import MARIADB, Cluster
-from conformance.operators.database import NAME, SIZE, Database, View, failed_open
+from conformance.operators.database import NAME, SIZE, Database, View
 from harness.node import Node, Object
 from harness.results import Results
 from harness.system import CommandError, until
@@ -110,23 +110,10 @@ def mariadb(deployed: MariaDb) -> MariaDb:
     return deployed
 
 
-def test_healthy_members(mariadb: MariaDb, results: Results) -> None:
-    title = f"mariadb-operator {mariadb.cluster.versions()[MARIADB]}, {mariadb.topology}: healthy"
-    results.add(title, *mariadb.agree(mariadb.observed()))
-    primary = mariadb.primary()
-    for member in mariadb.others(primary):
-        mariadb.assert_kill_is_admitted(member)
-        if mariadb.topology == GALERA:
-            mariadb.assert_replicates(member, primary)
-    if mariadb.topology == GALERA:
-        mariadb.assert_kill_is_admitted(primary)
-    else:
-        mariadb.assert_kill_is_denied(primary, "PrimaryAtRisk")
-
-
 def test_frozen_replica(mariadb: MariaDb, results: Results) -> None:
     primary = mariadb.primary()
     frozen, other = mariadb.others(primary)
+    mariadb.assert_kill_is_admitted(other)
     with mariadb.frozen(frozen):
         observed = mariadb.wait_for("the others to serve", lambda view: view.down == {frozen})
         results.add(f"{mariadb.topology}: {frozen} is frozen", *mariadb.agree(observed, READINESS_SECONDS))
@@ -158,23 +145,3 @@ def test_failover_from_a_frozen_primary(mariadb: MariaDb, results: Results) -> N
     if mariadb.topology == REPLICATION:
         mariadb.assert_kill_is_denied(new, "PrimaryAtRisk")
         mariadb.assert_kill_is_admitted(old)
-
-
-def test_operator_is_never_denied(mariadb: MariaDb, results: Results) -> None:
-    """Runs last: it checks the writes of all earlier tests too, and deletes the database."""
-    before, since = set(mariadb.uids().values()), time.time()
-    mariadb.change({"myCnf": "[mariadb]\nmax_connections=77\n"})
-
-    def is_replaced() -> bool:
-        mariadb.assert_no_controller_was_denied()
-        return not before & set(mariadb.uids().values())
-
-    until("the rolling update", is_replaced, timeout=420, interval=2)
-    observed = mariadb.settle()
-    assert {mariadb.sql(member, "SELECT @@max_connections") for member in observed.members} == {"77"}
-    results.add(f"{mariadb.topology}: after a rolling update", *mariadb.agree(observed))
-    judged = [it for it in mariadb.pod_deletions(since) if mariadb.is_by_operator(it) and not failed_open(it)]
-    assert {it.event["objectRef"]["name"] for it in judged} == observed.members
-    mariadb.delete_after_denial()
-    summary = mariadb.assert_no_controller_was_denied()
-    results.add(f"{mariadb.topology}: creation, faults, update and deletion", "", summary)

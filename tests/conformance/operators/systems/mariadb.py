@@ -122,4 +122,11 @@ class MariaDbGalera(Galera, MariaDb):
     name = "mariadb-galera"
     limits: ClassVar[Mapping[Limit, str]] = {Limit.NO_PRIMARY: "every member of Galera takes writes"}
     larger_size = SIZE + 2
-    topology: ClassVar[Object] = {"galera": {"enabled": True, "config": {"reuseStorageVolume": True}}}
+    topology: ClassVar[Object] = {
+        "galera": {
+            "enabled": True,
+            "config": {"reuseStorageVolume": True},
+            # The operator's first attempt to bootstrap old data can fail. By default, it retries after 10 minutes.
+            "recovery": {"enabled": True, "clusterBootstrapTimeout": "2m", "podSyncTimeout": "2m"},
+        }
+    }

@@ -28,30 +28,30 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '7937'
+  resourceVersion: '16144'
   uid: 468ee8f5-723e-4935-b5e3-1868508728b7
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T17:39:17Z'
+  - lastHeartbeatTime: '2027-01-08T18:03:17Z'
     lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T17:39:17Z'
+  - lastHeartbeatTime: '2027-01-08T18:03:17Z'
     lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T17:39:17Z'
+  - lastHeartbeatTime: '2027-01-08T18:03:17Z'
     lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T17:39:17Z'
+  - lastHeartbeatTime: '2027-01-08T18:03:17Z'
     lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet is posting ready status
     reason: KubeletReady
@@ -82,8 +82,52 @@ metadata:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-crunchy
+  name: scenario-crunchy-0
+  resourceVersion: '16691'
+  uid: 8a22676a-9ac3-4f0e-888a-89e63d1aa051
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: orders-a-nr56-pgdata
+    namespace: scenario-crunchy
+    resourceVersion: '16683'
+    uid: ec11b779-25a1-4f95-83ea-4560d4eeae53
+  hostPath:
+    path: /tmp/scenario-crunchy-0
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-crunchy
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T18:04:35Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:10:34Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-crunchy
   name: scenario-crunchy-11
-  resourceVersion: '7555'
+  resourceVersion: '16341'
   uid: 1fd6dfca-1c1e-4464-98ca-8e304f583d7f
 spec:
   accessModes:
@@ -112,8 +156,8 @@ spec:
   storageClassName: scenario-crunchy
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:38:09Z'
-  phase: Bound
+  lastPhaseTransitionTime: '2027-01-08T18:03:35Z'
+  phase: Released
 ---
 apiVersion: v1
 kind: PersistentVolume
@@ -127,7 +171,7 @@ metadata:
   labels:
     scenario: scenario-crunchy
   name: scenario-crunchy-13
-  resourceVersion: '6625'
+  resourceVersion: '16408'
   uid: 48af4ec1-964e-4229-8273-f321c1f693bf
 spec:
   accessModes:
@@ -139,8 +183,8 @@ spec:
     kind: PersistentVolumeClaim
     name: orders-a-5d7v-pgdata
     namespace: scenario-crunchy
-    resourceVersion: '6623'
-    uid: dea2657f-82c6-48e1-a69d-69143cbe7c82
+    resourceVersion: '16406'
+    uid: 3337bcb4-4e70-41b8-a49f-eff956d05fed
   hostPath:
     path: /tmp/scenario-crunchy-13
     type: ''
@@ -156,7 +200,7 @@ spec:
   storageClassName: scenario-crunchy
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:35:07Z'
+  lastPhaseTransitionTime: '2027-01-08T18:03:52Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -258,6 +302,50 @@ metadata:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-crunchy
+  name: scenario-crunchy-3
+  resourceVersion: '16668'
+  uid: 756cae82-0a70-468b-a895-347449875798
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: orders-a-lmqg-pgdata
+    namespace: scenario-crunchy
+    resourceVersion: '16663'
+    uid: 4c548564-ce7c-476f-b167-84742e4aed74
+  hostPath:
+    path: /tmp/scenario-crunchy-3
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-crunchy
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T18:04:33Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:10:34Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-crunchy
   name: scenario-crunchy-6
   resourceVersion: '6312'
   uid: 0ab00d58-b286-49b6-8f4f-738755aaf8c4
@@ -303,7 +391,7 @@ metadata:
   labels:
     scenario: scenario-crunchy
   name: scenario-crunchy-8
-  resourceVersion: '7514'
+  resourceVersion: '16350'
   uid: d2e68b82-19e2-4b71-9327-90fe72fdf856
 spec:
   accessModes:
@@ -332,23 +420,23 @@ spec:
   storageClassName: scenario-crunchy
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:38:07Z'
-  phase: Bound
+  lastPhaseTransitionTime: '2027-01-08T18:03:36Z'
+  phase: Released
 ---
 apiVersion: postgres-operator.crunchydata.com/v1
 kind: PostgresCluster
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/backups"],"copiedStamp":"20270108-7d513508","generation":1,"policy":"scenario-crunchy","spec":{"backups":{"pgbackrest":{"configuration":[{"secret":{"name":"backup-credentials"}}],"global":{"repo1-path":"/scenario-crunchy/orders/20270108-e06845fb","repo1-retention-full":"7","repo1-retention-full-type":"count","repo1-s3-uri-style":"path","repo1-s3-verify-tls":"n"},"repos":[{"name":"repo1","s3":{"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8443","region":"us-east-1"},"schedules":{"full":"0 5 * * *"}}]}}},"stamp":"20270108-e06845fb"}'
-    firebreak.dev/undeleted-from: e944ddb5-7868-4c74-8e27-3109431f0708
-  creationTimestamp: '2027-01-08T17:35:08Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/backups"],"copiedStamp":"20270108-e06845fb","generation":1,"policy":"scenario-crunchy","spec":{"backups":{"pgbackrest":{"configuration":[{"secret":{"name":"backup-credentials"}}],"global":{"repo1-path":"/scenario-crunchy/orders/20270108-b2650068","repo1-retention-full":"7","repo1-retention-full-type":"count","repo1-s3-uri-style":"path","repo1-s3-verify-tls":"n"},"repos":[{"name":"repo1","s3":{"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8443","region":"us-east-1"},"schedules":{"full":"0 5 * * *"}}]}}},"stamp":"20270108-b2650068"}'
+    firebreak.dev/undeleted-from: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
+  creationTimestamp: '2027-01-08T18:03:53Z'
   finalizers:
   - postgres-operator.crunchydata.com/finalizer
   generation: 2
   name: orders
   namespace: scenario-crunchy
-  resourceVersion: '8309'
-  uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
+  resourceVersion: '16971'
+  uid: 82d807ed-48ad-4253-9340-50690313379b
 spec:
   backups:
     pgbackrest:
@@ -356,7 +444,7 @@ spec:
       - secret:
           name: backup-credentials
       global:
-        repo1-path: /scenario-crunchy/orders/20270108-e06845fb
+        repo1-path: /scenario-crunchy/orders/20270108-b2650068
         repo1-retention-full: '7'
         repo1-retention-full-type: count
         repo1-s3-uri-style: path
@@ -387,20 +475,20 @@ spec:
     port: 8008
     switchover:
       enabled: true
-      targetInstance: orders-a-4pdv
+      targetInstance: orders-a-5d7v
       type: Switchover
     syncPeriodSeconds: 10
   port: 5432
   postgresVersion: 15
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T17:38:00Z'
+  - lastTransitionTime: '2027-01-08T18:04:14Z'
     message: pgBackRest replica create repo is ready for backups
     observedGeneration: 2
     reason: StanzaCreated
     status: 'True'
     type: PGBackRestReplicaRepoReady
-  - lastTransitionTime: '2027-01-08T17:41:02Z'
+  - lastTransitionTime: '2027-01-08T18:05:49Z'
     message: pgBackRest replica creation is now possible
     observedGeneration: 2
     reason: RepoBackupComplete
@@ -432,7 +520,7 @@ status:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  creationTimestamp: '2027-01-08T17:37:29Z'
+  creationTimestamp: '2027-01-08T18:03:54Z'
   generation: 1
   labels:
     postgres-operator.crunchydata.com/cluster: orders
@@ -447,9 +535,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7441'
-  uid: c110a685-8cbd-429c-aa9b-6c19da527708
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16525'
+  uid: 8d3eaafe-1b5a-404b-9a3b-9fd820d28967
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -957,14 +1045,14 @@ status:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  creationTimestamp: '2027-01-08T17:38:07Z'
+  creationTimestamp: '2027-01-08T18:04:34Z'
   generation: 1
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/data: postgres
-    postgres-operator.crunchydata.com/instance: orders-a-qg8g
+    postgres-operator.crunchydata.com/instance: orders-a-lmqg
     postgres-operator.crunchydata.com/instance-set: a
-  name: orders-a-qg8g
+  name: orders-a-lmqg
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -972,9 +1060,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7762'
-  uid: 7f221fc2-894d-49a7-8d80-88e93c818c15
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16862'
+  uid: 26faa890-a30d-49e8-8a23-22c93fcc7b61
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -985,7 +1073,7 @@ spec:
   selector:
     matchLabels:
       postgres-operator.crunchydata.com/cluster: orders
-      postgres-operator.crunchydata.com/instance: orders-a-qg8g
+      postgres-operator.crunchydata.com/instance: orders-a-lmqg
       postgres-operator.crunchydata.com/instance-set: a
   serviceName: orders-pods
   template:
@@ -995,7 +1083,7 @@ spec:
       labels:
         postgres-operator.crunchydata.com/cluster: orders
         postgres-operator.crunchydata.com/data: postgres
-        postgres-operator.crunchydata.com/instance: orders-a-qg8g
+        postgres-operator.crunchydata.com/instance: orders-a-lmqg
         postgres-operator.crunchydata.com/instance-set: a
         postgres-operator.crunchydata.com/patroni: orders-ha
     spec:
@@ -1368,7 +1456,7 @@ spec:
               name: orders-replication-cert
       - name: postgres-data
         persistentVolumeClaim:
-          claimName: orders-a-qg8g-pgdata
+          claimName: orders-a-lmqg-pgdata
       - downwardAPI:
           defaultMode: 420
           items:
@@ -1412,7 +1500,7 @@ spec:
               - key: pgbackrest-server.key
                 mode: 384
                 path: server-tls.key
-              name: orders-a-qg8g-certs
+              name: orders-a-lmqg-certs
       - name: pgbackrest-config
         projected:
           defaultMode: 420
@@ -1452,14 +1540,14 @@ spec:
               items:
               - key: patroni.yaml
                 path: ~postgres-operator_instance.yaml
-              name: orders-a-qg8g-config
+              name: orders-a-lmqg-config
           - secret:
               items:
               - key: patroni.ca-roots
                 path: ~postgres-operator/patroni.ca-roots
               - key: patroni.crt-combined
                 path: ~postgres-operator/patroni.crt+key
-              name: orders-a-qg8g-certs
+              name: orders-a-lmqg-certs
       - emptyDir:
           sizeLimit: 16Mi
         name: tmp
@@ -1472,24 +1560,24 @@ status:
   availableReplicas: 1
   collisionCount: 0
   currentReplicas: 1
-  currentRevision: orders-a-qg8g-5f876775fc
+  currentRevision: orders-a-lmqg-5d9c8fc655
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
-  updateRevision: orders-a-qg8g-5f876775fc
+  updateRevision: orders-a-lmqg-5d9c8fc655
   updatedReplicas: 1
 ---
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  creationTimestamp: '2027-01-08T17:38:10Z'
+  creationTimestamp: '2027-01-08T18:04:36Z'
   generation: 1
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/data: postgres
-    postgres-operator.crunchydata.com/instance: orders-a-tftg
+    postgres-operator.crunchydata.com/instance: orders-a-nr56
     postgres-operator.crunchydata.com/instance-set: a
-  name: orders-a-tftg
+  name: orders-a-nr56
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -1497,9 +1585,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7830'
-  uid: 91b25b70-fe68-42d0-8a4d-fe9a96aecc53
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16855'
+  uid: 1917e1f2-4926-4959-adaf-f5238414d0d7
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -1510,7 +1598,7 @@ spec:
   selector:
     matchLabels:
       postgres-operator.crunchydata.com/cluster: orders
-      postgres-operator.crunchydata.com/instance: orders-a-tftg
+      postgres-operator.crunchydata.com/instance: orders-a-nr56
       postgres-operator.crunchydata.com/instance-set: a
   serviceName: orders-pods
   template:
@@ -1520,7 +1608,7 @@ spec:
       labels:
         postgres-operator.crunchydata.com/cluster: orders
         postgres-operator.crunchydata.com/data: postgres
-        postgres-operator.crunchydata.com/instance: orders-a-tftg
+        postgres-operator.crunchydata.com/instance: orders-a-nr56
         postgres-operator.crunchydata.com/instance-set: a
         postgres-operator.crunchydata.com/patroni: orders-ha
     spec:
@@ -1893,7 +1981,7 @@ spec:
               name: orders-replication-cert
       - name: postgres-data
         persistentVolumeClaim:
-          claimName: orders-a-tftg-pgdata
+          claimName: orders-a-nr56-pgdata
       - downwardAPI:
           defaultMode: 420
           items:
@@ -1937,7 +2025,7 @@ spec:
               - key: pgbackrest-server.key
                 mode: 384
                 path: server-tls.key
-              name: orders-a-tftg-certs
+              name: orders-a-nr56-certs
       - name: pgbackrest-config
         projected:
           defaultMode: 420
@@ -1977,14 +2065,14 @@ spec:
               items:
               - key: patroni.yaml
                 path: ~postgres-operator_instance.yaml
-              name: orders-a-tftg-config
+              name: orders-a-nr56-config
           - secret:
               items:
               - key: patroni.ca-roots
                 path: ~postgres-operator/patroni.ca-roots
               - key: patroni.crt-combined
                 path: ~postgres-operator/patroni.crt+key
-              name: orders-a-tftg-certs
+              name: orders-a-nr56-certs
       - emptyDir:
           sizeLimit: 16Mi
         name: tmp
@@ -1997,11 +2085,11 @@ status:
   availableReplicas: 1
   collisionCount: 0
   currentReplicas: 1
-  currentRevision: orders-a-tftg-56dc498895
+  currentRevision: orders-a-nr56-56fbdb59b7
   observedGeneration: 1
   readyReplicas: 1
   replicas: 1
-  updateRevision: orders-a-tftg-56dc498895
+  updateRevision: orders-a-nr56-56fbdb59b7
   updatedReplicas: 1
 ---
 apiVersion: v1
@@ -2124,8 +2212,8 @@ kind: Pod
 metadata:
   annotations:
     kubectl.kubernetes.io/default-container: database
-    status: '{"conn_url":"postgres://orders-a-5d7v-0.orders-pods:5432/postgres","api_url":"https://orders-a-5d7v-0.orders-pods:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":620771136,"timeline":5}'
-  creationTimestamp: '2027-01-08T17:37:29Z'
+    status: '{"conn_url":"postgres://orders-a-5d7v-0.orders-pods:5432/postgres","api_url":"https://orders-a-5d7v-0.orders-pods:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":1140904872,"timeline":8}'
+  creationTimestamp: '2027-01-08T18:03:54Z'
   generateName: orders-a-5d7v-
   generation: 1
   labels:
@@ -2146,9 +2234,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-a-5d7v
-    uid: c110a685-8cbd-429c-aa9b-6c19da527708
-  resourceVersion: '8295'
-  uid: 4bbe0fd4-7d2f-41e2-9759-d16711af53df
+    uid: 8d3eaafe-1b5a-404b-9a3b-9fd820d28967
+  resourceVersion: '16998'
+  uid: 9fe6605c-13b1-4995-a99b-b23cf0dbc15e
 spec:
   containers:
   - command:
@@ -2634,27 +2722,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:37:33Z'
+    lastTransitionTime: '2027-01-08T18:03:58Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:37:35Z'
+    lastTransitionTime: '2027-01-08T18:04:00Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:37:44Z'
+    lastTransitionTime: '2027-01-08T18:04:06Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:37:44Z'
+    lastTransitionTime: '2027-01-08T18:04:06Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:37:29Z'
+    lastTransitionTime: '2027-01-08T18:03:54Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2670,7 +2758,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:37:36Z'
+        startedAt: '2027-01-08T18:04:01Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -2698,17 +2786,17 @@ status:
     lastState:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:39:28Z'
+        finishedAt: '2027-01-08T18:04:58Z'
         reason: Completed
-        startedAt: '2027-01-08T17:38:55Z'
+        startedAt: '2027-01-08T18:04:03Z'
     name: pgbackrest
     ready: true
     resources: {}
-    restartCount: 2
+    restartCount: 1
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:39:35Z'
+        startedAt: '2027-01-08T18:04:59Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/server
       name: pgbackrest-server
@@ -2731,7 +2819,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:37:39Z'
+        startedAt: '2027-01-08T18:04:03Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/server
       name: pgbackrest-server
@@ -2752,7 +2840,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:37:37Z'
+        startedAt: '2027-01-08T18:04:02Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -2776,9 +2864,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:37:33Z'
+        finishedAt: '2027-01-08T18:03:58Z'
         reason: Completed
-        startedAt: '2027-01-08T17:37:32Z'
+        startedAt: '2027-01-08T18:03:58Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -2800,48 +2888,48 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:37:34Z'
+        finishedAt: '2027-01-08T18:04:00Z'
         reason: Completed
-        startedAt: '2027-01-08T17:37:34Z'
+        startedAt: '2027-01-08T18:04:00Z'
     volumeMounts:
     - mountPath: /tmp
       name: tmp
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.39
+  podIP: 10.244.0.109
   qosClass: Burstable
-  startTime: '2027-01-08T17:37:29Z'
+  startTime: '2027-01-08T18:03:54Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
     kubectl.kubernetes.io/default-container: database
-    status: '{"conn_url":"postgres://orders-a-qg8g-0.orders-pods:5432/postgres","api_url":"https://orders-a-qg8g-0.orders-pods:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":620771312,"replay_lsn":620771312,"receive_lsn":620771312,"replication_state":"streaming","timeline":5}'
-  creationTimestamp: '2027-01-08T17:38:07Z'
-  generateName: orders-a-qg8g-
+    status: '{"conn_url":"postgres://orders-a-lmqg-0.orders-pods:5432/postgres","api_url":"https://orders-a-lmqg-0.orders-pods:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":1140905048,"replay_lsn":1140905048,"receive_lsn":1140905048,"replication_state":"streaming","timeline":8}'
+  creationTimestamp: '2027-01-08T18:04:34Z'
+  generateName: orders-a-lmqg-
   generation: 1
   labels:
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-a-qg8g-5f876775fc
+    controller-revision-hash: orders-a-lmqg-5d9c8fc655
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/data: postgres
-    postgres-operator.crunchydata.com/instance: orders-a-qg8g
+    postgres-operator.crunchydata.com/instance: orders-a-lmqg
     postgres-operator.crunchydata.com/instance-set: a
     postgres-operator.crunchydata.com/patroni: orders-ha
     postgres-operator.crunchydata.com/role: replica
-    statefulset.kubernetes.io/pod-name: orders-a-qg8g-0
-  name: orders-a-qg8g-0
+    statefulset.kubernetes.io/pod-name: orders-a-lmqg-0
+  name: orders-a-lmqg-0
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: apps/v1
     blockOwnerDeletion: true
     controller: true
     kind: StatefulSet
-    name: orders-a-qg8g
-    uid: 7f221fc2-894d-49a7-8d80-88e93c818c15
-  resourceVersion: '8296'
-  uid: a97582d2-e096-4b05-9f14-52357e230d78
+    name: orders-a-lmqg
+    uid: 26faa890-a30d-49e8-8a23-22c93fcc7b61
+  resourceVersion: '16999'
+  uid: be5510e9-330d-4aa1-9518-ebda51f9f8fc
 spec:
   containers:
   - command:
@@ -3075,7 +3163,7 @@ spec:
       name: tmp
   dnsPolicy: ClusterFirst
   enableServiceLinks: false
-  hostname: orders-a-qg8g-0
+  hostname: orders-a-lmqg-0
   initContainers:
   - command:
     - bash
@@ -3226,7 +3314,7 @@ spec:
           name: orders-replication-cert
   - name: postgres-data
     persistentVolumeClaim:
-      claimName: orders-a-qg8g-pgdata
+      claimName: orders-a-lmqg-pgdata
   - downwardAPI:
       defaultMode: 420
       items:
@@ -3270,7 +3358,7 @@ spec:
           - key: pgbackrest-server.key
             mode: 384
             path: server-tls.key
-          name: orders-a-qg8g-certs
+          name: orders-a-lmqg-certs
   - name: pgbackrest-config
     projected:
       defaultMode: 420
@@ -3310,14 +3398,14 @@ spec:
           items:
           - key: patroni.yaml
             path: ~postgres-operator_instance.yaml
-          name: orders-a-qg8g-config
+          name: orders-a-lmqg-config
       - secret:
           items:
           - key: patroni.ca-roots
             path: ~postgres-operator/patroni.ca-roots
           - key: patroni.crt-combined
             path: ~postgres-operator/patroni.crt+key
-          name: orders-a-qg8g-certs
+          name: orders-a-lmqg-certs
   - emptyDir:
       sizeLimit: 16Mi
     name: tmp
@@ -3327,27 +3415,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:11Z'
+    lastTransitionTime: '2027-01-08T18:04:38Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:13Z'
+    lastTransitionTime: '2027-01-08T18:04:41Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:50Z'
+    lastTransitionTime: '2027-01-08T18:05:05Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:50Z'
+    lastTransitionTime: '2027-01-08T18:05:05Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:08Z'
+    lastTransitionTime: '2027-01-08T18:04:34Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -3363,7 +3451,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:38:14Z'
+        startedAt: '2027-01-08T18:04:42Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -3388,20 +3476,15 @@ status:
     - mountPath: /dev/shm
       name: dshm
   - image: library/postgresql:15.14
-    lastState:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T17:39:02Z'
-        reason: Completed
-        startedAt: '2027-01-08T17:38:26Z'
+    lastState: {}
     name: pgbackrest
     ready: true
     resources: {}
-    restartCount: 1
+    restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:39:07Z'
+        startedAt: '2027-01-08T18:04:48Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/server
       name: pgbackrest-server
@@ -3424,7 +3507,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:38:37Z'
+        startedAt: '2027-01-08T18:04:51Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/server
       name: pgbackrest-server
@@ -3445,7 +3528,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:38:18Z'
+        startedAt: '2027-01-08T18:04:45Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -3469,9 +3552,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:38:11Z'
+        finishedAt: '2027-01-08T18:04:38Z'
         reason: Completed
-        startedAt: '2027-01-08T17:38:10Z'
+        startedAt: '2027-01-08T18:04:37Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -3493,48 +3576,48 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:38:12Z'
+        finishedAt: '2027-01-08T18:04:40Z'
         reason: Completed
-        startedAt: '2027-01-08T17:38:12Z'
+        startedAt: '2027-01-08T18:04:40Z'
     volumeMounts:
     - mountPath: /tmp
       name: tmp
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.41
+  podIP: 10.244.0.112
   qosClass: Burstable
-  startTime: '2027-01-08T17:38:08Z'
+  startTime: '2027-01-08T18:04:34Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
     kubectl.kubernetes.io/default-container: database
-    status: '{"conn_url":"postgres://orders-a-tftg-0.orders-pods:5432/postgres","api_url":"https://orders-a-tftg-0.orders-pods:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":620771312,"replay_lsn":620771136,"receive_lsn":620771312,"replication_state":"streaming","timeline":5}'
-  creationTimestamp: '2027-01-08T17:38:10Z'
-  generateName: orders-a-tftg-
+    status: '{"conn_url":"postgres://orders-a-nr56-0.orders-pods:5432/postgres","api_url":"https://orders-a-nr56-0.orders-pods:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":1140905048,"replay_lsn":1140905048,"receive_lsn":1140905048,"replication_state":"streaming","timeline":8}'
+  creationTimestamp: '2027-01-08T18:04:36Z'
+  generateName: orders-a-nr56-
   generation: 1
   labels:
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-a-tftg-56dc498895
+    controller-revision-hash: orders-a-nr56-56fbdb59b7
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/data: postgres
-    postgres-operator.crunchydata.com/instance: orders-a-tftg
+    postgres-operator.crunchydata.com/instance: orders-a-nr56
     postgres-operator.crunchydata.com/instance-set: a
     postgres-operator.crunchydata.com/patroni: orders-ha
     postgres-operator.crunchydata.com/role: replica
-    statefulset.kubernetes.io/pod-name: orders-a-tftg-0
-  name: orders-a-tftg-0
+    statefulset.kubernetes.io/pod-name: orders-a-nr56-0
+  name: orders-a-nr56-0
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: apps/v1
     blockOwnerDeletion: true
     controller: true
     kind: StatefulSet
-    name: orders-a-tftg
-    uid: 91b25b70-fe68-42d0-8a4d-fe9a96aecc53
-  resourceVersion: '8297'
-  uid: 3727d7b7-8d45-4b40-9df2-25f506445ef5
+    name: orders-a-nr56
+    uid: 1917e1f2-4926-4959-adaf-f5238414d0d7
+  resourceVersion: '16997'
+  uid: 51ccb77e-352a-452d-8309-1069a5999924
 spec:
   containers:
   - command:
@@ -3768,7 +3851,7 @@ spec:
       name: tmp
   dnsPolicy: ClusterFirst
   enableServiceLinks: false
-  hostname: orders-a-tftg-0
+  hostname: orders-a-nr56-0
   initContainers:
   - command:
     - bash
@@ -3919,7 +4002,7 @@ spec:
           name: orders-replication-cert
   - name: postgres-data
     persistentVolumeClaim:
-      claimName: orders-a-tftg-pgdata
+      claimName: orders-a-nr56-pgdata
   - downwardAPI:
       defaultMode: 420
       items:
@@ -3963,7 +4046,7 @@ spec:
           - key: pgbackrest-server.key
             mode: 384
             path: server-tls.key
-          name: orders-a-tftg-certs
+          name: orders-a-nr56-certs
   - name: pgbackrest-config
     projected:
       defaultMode: 420
@@ -4003,14 +4086,14 @@ spec:
           items:
           - key: patroni.yaml
             path: ~postgres-operator_instance.yaml
-          name: orders-a-tftg-config
+          name: orders-a-nr56-config
       - secret:
           items:
           - key: patroni.ca-roots
             path: ~postgres-operator/patroni.ca-roots
           - key: patroni.crt-combined
             path: ~postgres-operator/patroni.crt+key
-          name: orders-a-tftg-certs
+          name: orders-a-nr56-certs
   - emptyDir:
       sizeLimit: 16Mi
     name: tmp
@@ -4020,27 +4103,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:15Z'
+    lastTransitionTime: '2027-01-08T18:04:42Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:18Z'
+    lastTransitionTime: '2027-01-08T18:04:44Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:58Z'
+    lastTransitionTime: '2027-01-08T18:05:05Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:58Z'
+    lastTransitionTime: '2027-01-08T18:05:05Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:11Z'
+    lastTransitionTime: '2027-01-08T18:04:37Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -4056,7 +4139,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:38:19Z'
+        startedAt: '2027-01-08T18:04:45Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -4081,20 +4164,15 @@ status:
     - mountPath: /dev/shm
       name: dshm
   - image: library/postgresql:15.14
-    lastState:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T17:39:19Z'
-        reason: Completed
-        startedAt: '2027-01-08T17:38:39Z'
+    lastState: {}
     name: pgbackrest
     ready: true
     resources: {}
-    restartCount: 1
+    restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:39:23Z'
+        startedAt: '2027-01-08T18:04:49Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/server
       name: pgbackrest-server
@@ -4117,7 +4195,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:38:44Z'
+        startedAt: '2027-01-08T18:04:51Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/server
       name: pgbackrest-server
@@ -4138,7 +4216,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T17:38:31Z'
+        startedAt: '2027-01-08T18:04:47Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -4162,9 +4240,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:38:15Z'
+        finishedAt: '2027-01-08T18:04:42Z'
         reason: Completed
-        startedAt: '2027-01-08T17:38:14Z'
+        startedAt: '2027-01-08T18:04:41Z'
     volumeMounts:
     - mountPath: /pgconf/tls
       name: cert-volume
@@ -4186,17 +4264,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:38:17Z'
+        finishedAt: '2027-01-08T18:04:43Z'
         reason: Completed
-        startedAt: '2027-01-08T17:38:17Z'
+        startedAt: '2027-01-08T18:04:43Z'
     volumeMounts:
     - mountPath: /tmp
       name: tmp
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.42
+  podIP: 10.244.0.113
   qosClass: Burstable
-  startTime: '2027-01-08T17:38:11Z'
+  startTime: '2027-01-08T18:04:38Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -4205,29 +4283,29 @@ metadata:
     kubectl.kubernetes.io/default-container: pgbackrest
     postgres-operator.crunchydata.com/pgbackrest-config: database
     postgres-operator.crunchydata.com/pgbackrest-hash: 7ff878d75f
-  creationTimestamp: '2027-01-08T17:39:47Z'
-  generateName: orders-backup-fhbk-
+  creationTimestamp: '2027-01-08T18:05:09Z'
+  generateName: orders-backup-8vsk-
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-    batch.kubernetes.io/job-name: orders-backup-fhbk
-    controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-    job-name: orders-backup-fhbk
+    batch.kubernetes.io/controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+    batch.kubernetes.io/job-name: orders-backup-8vsk
+    controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+    job-name: orders-backup-8vsk
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/pgbackrest: ''
     postgres-operator.crunchydata.com/pgbackrest-backup: replica-create
     postgres-operator.crunchydata.com/pgbackrest-repo: repo1
-  name: orders-backup-fhbk-b88ph
+  name: orders-backup-8vsk-mxlk5
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: orders-backup-fhbk
-    uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-  resourceVersion: '8285'
-  uid: 76d3364e-4b0c-4d79-94d6-a03f40f2e4e9
+    name: orders-backup-8vsk
+    uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+  resourceVersion: '16962'
+  uid: 2abe6631-bafb-499a-801c-042db2e10f80
 spec:
   containers:
   - command:
@@ -4312,30 +4390,30 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:40:55Z'
+    lastTransitionTime: '2027-01-08T18:05:45Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:47Z'
+    lastTransitionTime: '2027-01-08T18:05:09Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:40:53Z'
+    lastTransitionTime: '2027-01-08T18:05:43Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:40:53Z'
+    lastTransitionTime: '2027-01-08T18:05:43Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:47Z'
+    lastTransitionTime: '2027-01-08T18:05:09Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -4350,9 +4428,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T17:40:53Z'
+        finishedAt: '2027-01-08T18:05:42Z'
         reason: Completed
-        startedAt: '2027-01-08T17:39:53Z'
+        startedAt: '2027-01-08T18:05:11Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/conf.d
       name: pgbackrest-config
@@ -4363,9 +4441,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.46
+  podIP: 10.244.0.114
   qosClass: BestEffort
-  startTime: '2027-01-08T17:39:47Z'
+  startTime: '2027-01-08T18:05:09Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -4374,29 +4452,29 @@ metadata:
     kubectl.kubernetes.io/default-container: pgbackrest
     postgres-operator.crunchydata.com/pgbackrest-config: database
     postgres-operator.crunchydata.com/pgbackrest-hash: 7ff878d75f
-  creationTimestamp: '2027-01-08T17:38:01Z'
-  generateName: orders-backup-fhbk-
+  creationTimestamp: '2027-01-08T18:04:14Z'
+  generateName: orders-backup-8vsk-
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-    batch.kubernetes.io/job-name: orders-backup-fhbk
-    controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-    job-name: orders-backup-fhbk
+    batch.kubernetes.io/controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+    batch.kubernetes.io/job-name: orders-backup-8vsk
+    controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+    job-name: orders-backup-8vsk
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/pgbackrest: ''
     postgres-operator.crunchydata.com/pgbackrest-backup: replica-create
     postgres-operator.crunchydata.com/pgbackrest-repo: repo1
-  name: orders-backup-fhbk-p5q9n
+  name: orders-backup-8vsk-pxmwp
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: orders-backup-fhbk
-    uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-  resourceVersion: '7818'
-  uid: 74879990-1a0b-4361-b33c-a77a2c58c99d
+    name: orders-backup-8vsk
+    uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+  resourceVersion: '16835'
+  uid: 648589d0-caeb-425b-9bc1-f7b792b33de6
 spec:
   containers:
   - command:
@@ -4481,29 +4559,29 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:58Z'
+    lastTransitionTime: '2027-01-08T18:05:02Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:01Z'
+    lastTransitionTime: '2027-01-08T18:04:14Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:55Z'
+    lastTransitionTime: '2027-01-08T18:05:00Z'
     observedGeneration: 1
     reason: PodFailed
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:55Z'
+    lastTransitionTime: '2027-01-08T18:05:00Z'
     observedGeneration: 1
     reason: PodFailed
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:38:01Z'
+    lastTransitionTime: '2027-01-08T18:04:14Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -4517,10 +4595,10 @@ status:
     started: false
     state:
       terminated:
-        exitCode: 101
-        finishedAt: '2027-01-08T17:38:54Z'
+        exitCode: 39
+        finishedAt: '2027-01-08T18:04:59Z'
         reason: Error
-        startedAt: '2027-01-08T17:38:03Z'
+        startedAt: '2027-01-08T18:04:17Z'
     volumeMounts:
     - mountPath: /etc/pgbackrest/conf.d
       name: pgbackrest-config
@@ -4531,186 +4609,18 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Failed
-  podIP: 10.244.0.40
+  podIP: 10.244.0.110
   qosClass: BestEffort
-  startTime: '2027-01-08T17:38:01Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  annotations:
-    kubectl.kubernetes.io/default-container: pgbackrest
-    postgres-operator.crunchydata.com/pgbackrest-config: database
-    postgres-operator.crunchydata.com/pgbackrest-hash: 7ff878d75f
-  creationTimestamp: '2027-01-08T17:39:05Z'
-  generateName: orders-backup-fhbk-
-  generation: 1
-  labels:
-    batch.kubernetes.io/controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-    batch.kubernetes.io/job-name: orders-backup-fhbk
-    controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-    job-name: orders-backup-fhbk
-    postgres-operator.crunchydata.com/cluster: orders
-    postgres-operator.crunchydata.com/pgbackrest: ''
-    postgres-operator.crunchydata.com/pgbackrest-backup: replica-create
-    postgres-operator.crunchydata.com/pgbackrest-repo: repo1
-  name: orders-backup-fhbk-z6dnc
-  namespace: scenario-crunchy
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: orders-backup-fhbk
-    uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-  resourceVersion: '8010'
-  uid: d11a3143-9782-48e2-8527-76ad5bcfeb90
-spec:
-  containers:
-  - command:
-    - sh
-    - -c
-    - --
-    - exec "$@"
-    - --
-    - /bin/pgbackrest
-    - backup
-    - --stanza=db
-    - --repo=1
-    image: crunchydata/crunchy-pgbackrest:ubi9-2.59.0-2633
-    imagePullPolicy: IfNotPresent
-    name: pgbackrest
-    resources: {}
-    securityContext:
-      allowPrivilegeEscalation: false
-      capabilities:
-        drop:
-        - ALL
-      privileged: false
-      readOnlyRootFilesystem: true
-      runAsNonRoot: true
-      seccompProfile:
-        type: RuntimeDefault
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts:
-    - mountPath: /etc/pgbackrest/conf.d
-      name: pgbackrest-config
-      readOnly: true
-    - mountPath: /tmp
-      name: tmp
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: false
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext:
-    fsGroup: 26
-    fsGroupChangePolicy: OnRootMismatch
-  serviceAccount: orders-pgbackrest
-  serviceAccountName: orders-pgbackrest
-  terminationGracePeriodSeconds: 30
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes:
-  - name: pgbackrest-config
-    projected:
-      defaultMode: 420
-      sources:
-      - secret:
-          name: backup-credentials
-      - configMap:
-          items:
-          - key: pgbackrest_cloud.conf
-            path: pgbackrest_cloud.conf
-          name: orders-pgbackrest-config
-      - secret:
-          items:
-          - key: pgbackrest.ca-roots
-            path: ~postgres-operator/tls-ca.crt
-          - key: pgbackrest-client.crt
-            path: ~postgres-operator/client-tls.crt
-          - key: pgbackrest-client.key
-            mode: 384
-            path: ~postgres-operator/client-tls.key
-          name: orders-pgbackrest
-  - emptyDir:
-      sizeLimit: 16Mi
-    name: tmp
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:31Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:06Z'
-    observedGeneration: 1
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:29Z'
-    observedGeneration: 1
-    reason: PodFailed
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:29Z'
-    observedGeneration: 1
-    reason: PodFailed
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:39:06Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: library/postgresql:15.14
-    lastState: {}
-    name: pgbackrest
-    ready: false
-    resources: {}
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 56
-        finishedAt: '2027-01-08T17:39:27Z'
-        reason: Error
-        startedAt: '2027-01-08T17:39:14Z'
-    volumeMounts:
-    - mountPath: /etc/pgbackrest/conf.d
-      name: pgbackrest-config
-      readOnly: true
-      recursiveReadOnly: Disabled
-    - mountPath: /tmp
-      name: tmp
-  hostIP: 10.244.0.1
-  observedGeneration: 1
-  phase: Failed
-  podIP: 10.244.0.44
-  qosClass: BestEffort
-  startTime: '2027-01-08T17:39:06Z'
+  startTime: '2027-01-08T18:04:14Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: e944ddb5-7868-4c74-8e27-3109431f0708
+    firebreak.dev/undeleted-from: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T17:35:07Z'
+  creationTimestamp: '2027-01-08T18:03:52Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -4728,9 +4638,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7333'
-  uid: dea2657f-82c6-48e1-a69d-69143cbe7c82
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16443'
+  uid: 3337bcb4-4e70-41b8-a49f-eff956d05fed
 spec:
   accessModes:
   - ReadWriteOnce
@@ -4753,16 +4663,16 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:38:07Z'
+  creationTimestamp: '2027-01-08T18:04:33Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/data: postgres
-    postgres-operator.crunchydata.com/instance: orders-a-qg8g
+    postgres-operator.crunchydata.com/instance: orders-a-lmqg
     postgres-operator.crunchydata.com/instance-set: a
     postgres-operator.crunchydata.com/role: pgdata
-  name: orders-a-qg8g-pgdata
+  name: orders-a-lmqg-pgdata
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -4770,9 +4680,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7513'
-  uid: a5662481-4f9c-4cf1-a535-c933b7aa3f15
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16667'
+  uid: 4c548564-ce7c-476f-b167-84742e4aed74
 spec:
   accessModes:
   - ReadWriteOnce
@@ -4781,7 +4691,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-crunchy
   volumeMode: Filesystem
-  volumeName: scenario-crunchy-8
+  volumeName: scenario-crunchy-3
 status:
   accessModes:
   - ReadWriteOnce
@@ -4795,16 +4705,16 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:38:09Z'
+  creationTimestamp: '2027-01-08T18:04:35Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/data: postgres
-    postgres-operator.crunchydata.com/instance: orders-a-tftg
+    postgres-operator.crunchydata.com/instance: orders-a-nr56
     postgres-operator.crunchydata.com/instance-set: a
     postgres-operator.crunchydata.com/role: pgdata
-  name: orders-a-tftg-pgdata
+  name: orders-a-nr56-pgdata
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -4812,9 +4722,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7544'
-  uid: 0a4ff6ec-3f38-4d8a-8904-3ca75a714667
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16689'
+  uid: ec11b779-25a1-4f95-83ea-4560d4eeae53
 spec:
   accessModes:
   - ReadWriteOnce
@@ -4823,7 +4733,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-crunchy
   volumeMode: Filesystem
-  volumeName: scenario-crunchy-11
+  volumeName: scenario-crunchy-0
 status:
   accessModes:
   - ReadWriteOnce
@@ -4834,7 +4744,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:37:27Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/patroni: orders-ha
@@ -4846,13 +4756,13 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7316'
-  uid: 9c6bed8f-c1a2-4d0e-ba2f-e9d279e6d3a7
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16429'
+  uid: 0ce09487-d6b1-4f1f-a11d-e0b532eea176
 spec:
-  clusterIP: 10.96.0.197
+  clusterIP: 10.96.0.94
   clusterIPs:
-  - 10.96.0.197
+  - 10.96.0.94
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -4870,7 +4780,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:37:28Z'
+  creationTimestamp: '2027-01-08T18:03:54Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/patroni: orders-ha
@@ -4882,9 +4792,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7329'
-  uid: db67112f-7cb0-45e5-bb1f-1ad76d5657df
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16438'
+  uid: 611fd109-fc70-4104-95fd-4f4ee0862cca
 spec:
   clusterIP: None
   clusterIPs:
@@ -4902,7 +4812,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:37:27Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
   name: orders-pods
@@ -4913,9 +4823,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7307'
-  uid: 09882215-bc64-4bce-b70b-8f095632f5c4
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16419'
+  uid: 675f5eff-1290-4036-9700-40567b7ee499
 spec:
   clusterIP: None
   clusterIPs:
@@ -4935,7 +4845,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:37:28Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/role: primary
@@ -4947,9 +4857,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7318'
-  uid: 21286df3-ce58-4fa1-9625-8313523103d1
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16430'
+  uid: efe72770-14bb-4765-a439-f92eb60420d2
 spec:
   clusterIP: None
   clusterIPs:
@@ -4972,7 +4882,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:37:28Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/role: replica
@@ -4984,13 +4894,13 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7324'
-  uid: 0251f9ab-83dd-439f-8804-7988aabe748f
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16434'
+  uid: e17a9255-ee62-4475-a3ac-40d45a4784a4
 spec:
-  clusterIP: 10.96.0.207
+  clusterIP: 10.96.0.21
   clusterIPs:
-  - 10.96.0.207
+  - 10.96.0.21
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -5011,7 +4921,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T17:38:10Z'
+  creationTimestamp: '2027-01-08T18:04:36Z'
   generation: 1
   labels:
     postgres-operator.crunchydata.com/cluster: orders
@@ -5024,9 +4934,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7826'
-  uid: 870e6937-71ef-4525-99f7-f4e78eaa370e
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16859'
+  uid: c0f4794f-04cc-4b37-ba32-cc7467daee9d
 spec:
   minAvailable: 1
   selector:
@@ -5035,7 +4945,7 @@ spec:
       postgres-operator.crunchydata.com/instance-set: a
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T17:38:50Z'
+  - lastTransitionTime: '2027-01-08T18:05:05Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -5054,14 +4964,14 @@ metadata:
     kubectl.kubernetes.io/default-container: pgbackrest
     postgres-operator.crunchydata.com/pgbackrest-config: database
     postgres-operator.crunchydata.com/pgbackrest-hash: 7ff878d75f
-  creationTimestamp: '2027-01-08T17:38:00Z'
+  creationTimestamp: '2027-01-08T18:04:14Z'
   generation: 1
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/pgbackrest: ''
     postgres-operator.crunchydata.com/pgbackrest-backup: replica-create
     postgres-operator.crunchydata.com/pgbackrest-repo: repo1
-  name: orders-backup-fhbk
+  name: orders-backup-8vsk
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -5069,9 +4979,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '8286'
-  uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16964'
+  uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
 spec:
   backoffLimit: 6
   completionMode: NonIndexed
@@ -5081,7 +4991,7 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
+      batch.kubernetes.io/controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
   suspend: false
   template:
     metadata:
@@ -5090,10 +5000,10 @@ spec:
         postgres-operator.crunchydata.com/pgbackrest-config: database
         postgres-operator.crunchydata.com/pgbackrest-hash: 7ff878d75f
       labels:
-        batch.kubernetes.io/controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-        batch.kubernetes.io/job-name: orders-backup-fhbk
-        controller-uid: d761a3c2-7818-4ae9-a94d-4d406e45fa4f
-        job-name: orders-backup-fhbk
+        batch.kubernetes.io/controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+        batch.kubernetes.io/job-name: orders-backup-8vsk
+        controller-uid: 3e312ddb-19d5-458f-8d8f-dcaa396a86a2
+        job-name: orders-backup-8vsk
         postgres-operator.crunchydata.com/cluster: orders
         postgres-operator.crunchydata.com/pgbackrest: ''
         postgres-operator.crunchydata.com/pgbackrest-backup: replica-create
@@ -5168,23 +5078,23 @@ spec:
           sizeLimit: 16Mi
         name: tmp
 status:
-  completionTime: '2027-01-08T17:40:56Z'
+  completionTime: '2027-01-08T18:05:45Z'
   conditions:
-  - lastProbeTime: '2027-01-08T17:40:56Z'
-    lastTransitionTime: '2027-01-08T17:40:56Z'
+  - lastProbeTime: '2027-01-08T18:05:45Z'
+    lastTransitionTime: '2027-01-08T18:05:45Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T17:40:56Z'
-    lastTransitionTime: '2027-01-08T17:40:56Z'
+  - lastProbeTime: '2027-01-08T18:05:45Z'
+    lastTransitionTime: '2027-01-08T18:05:45Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
-  failed: 2
+  failed: 1
   ready: 0
-  startTime: '2027-01-08T17:38:00Z'
+  startTime: '2027-01-08T18:04:14Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -5194,7 +5104,7 @@ kind: CronJob
 metadata:
   annotations:
     kubectl.kubernetes.io/default-container: pgbackrest
-  creationTimestamp: '2027-01-08T17:41:06Z'
+  creationTimestamp: '2027-01-08T18:05:54Z'
   generation: 1
   labels:
     postgres-operator.crunchydata.com/cluster: orders
@@ -5210,9 +5120,9 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '8318'
-  uid: 2519e712-f153-4999-a9da-8a9917a4c7b4
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16987'
+  uid: e132ecc8-b0f5-4876-b01e-fa58a0bbb31f
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 1
@@ -5315,7 +5225,7 @@ status: {}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:37:28Z'
+  creationTimestamp: '2027-01-08T18:03:54Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/instance: orders-a-5d7v
@@ -5328,19 +5238,19 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '8314'
-  uid: 41100516-f8ac-471d-b85c-7234debfd7fa
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16983'
+  uid: 4636773c-d90a-43c3-8608-1830b8848ce4
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:38:07Z'
+  creationTimestamp: '2027-01-08T18:04:33Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
-    postgres-operator.crunchydata.com/instance: orders-a-qg8g
+    postgres-operator.crunchydata.com/instance: orders-a-lmqg
     postgres-operator.crunchydata.com/instance-set: a
-  name: orders-a-qg8g-config
+  name: orders-a-lmqg-config
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -5348,19 +5258,19 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '8315'
-  uid: b7398165-7d4b-4768-aa77-b3481e8ca956
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16984'
+  uid: 2561d1e0-1f2e-4a9a-87d8-2f944f499f8e
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:38:08Z'
+  creationTimestamp: '2027-01-08T18:04:34Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
-    postgres-operator.crunchydata.com/instance: orders-a-tftg
+    postgres-operator.crunchydata.com/instance: orders-a-nr56
     postgres-operator.crunchydata.com/instance-set: a
-  name: orders-a-tftg-config
+  name: orders-a-nr56-config
   namespace: scenario-crunchy
   ownerReferences:
   - apiVersion: postgres-operator.crunchydata.com/v1beta1
@@ -5368,14 +5278,14 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '8316'
-  uid: 5812c724-5088-42e4-8cb9-31d630e17eac
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16985'
+  uid: 398686be-e057-44ff-9308-580a845b8010
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:37:27Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
   name: orders-config
@@ -5386,14 +5296,14 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7449'
-  uid: c8b8481f-7606-4e90-a9aa-c7dde140a111
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16514'
+  uid: b0fdef2e-2a3f-4e98-b564-462599e1bd02
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:37:31Z'
+  creationTimestamp: '2027-01-08T18:03:55Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/pgbackrest: ''
@@ -5406,41 +5316,41 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7961'
-  uid: b5c3194e-f7d3-4624-8a80-712800e4b7fd
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16832'
+  uid: 2c87ddc4-37d6-402c-935e-7c02c08b1b0a
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    acquireTime: '2027-01-08T17:37:44.169634+00:00'
+    acquireTime: '2027-01-08T18:04:06.178239+00:00'
     leader: orders-a-5d7v-0
-    optime: '620771136'
-    renewTime: '2027-01-08T17:40:58.923721+00:00'
+    optime: '1140921872'
+    renewTime: '2027-01-08T18:06:09.647092+00:00'
     retain_slots: '["orders_a_5d7v_0"]'
-    slots: '{"orders_a_5d7v_0":620771136}'
+    slots: '{"orders_a_5d7v_0":1140921872}'
     transitions: '0'
     ttl: '30'
-  creationTimestamp: '2027-01-08T17:37:44Z'
+  creationTimestamp: '2027-01-08T18:04:06Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/patroni: orders-ha
   name: orders-ha
   namespace: scenario-crunchy
-  resourceVersion: '8293'
-  uid: 91099b08-2071-4afa-a4d4-c48f0a92b168
+  resourceVersion: '17083'
+  uid: 9c5f5ee3-d12b-40c4-b95a-e1594396a138
 subsets:
 - addresses:
   - hostname: orders-a-5d7v-0
-    ip: 10.244.0.39
+    ip: 10.244.0.109
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-a-5d7v-0
       namespace: scenario-crunchy
-      resourceVersion: '7412'
-      uid: 4bbe0fd4-7d2f-41e2-9759-d16711af53df
+      resourceVersion: '16511'
+      uid: 9fe6605c-13b1-4995-a99b-b23cf0dbc15e
   ports:
   - name: postgres
     port: 5432
@@ -5451,69 +5361,69 @@ kind: Endpoints
 metadata:
   annotations:
     config: '{"loop_wait":10,"postgresql":{"parameters":{"archive_command":"pgbackrest --stanza=db archive-push \"%p\"","archive_mode":"on","archive_timeout":"60s","huge_pages":"off","jit":"off","log_directory":"/pgdata/logs/postgres","log_file_mode":"0660","password_encryption":"scram-sha-256","restore_command":"pgbackrest --stanza=db archive-get %f \"%p\"","shared_preload_libraries":"pgaudit","ssl":"on","ssl_ca_file":"/pgconf/tls/ca.crt","ssl_cert_file":"/pgconf/tls/tls.crt","ssl_key_file":"/pgconf/tls/tls.key","unix_socket_directories":"/tmp/postgres","wal_level":"logical"},"pg_hba":["local all \"postgres\" \"peer\"","hostssl replication \"_crunchyrepl\" all \"cert\"","hostssl \"postgres\" \"_crunchyrepl\" all \"cert\"","host all \"_crunchyrepl\" all \"reject\"","hostssl all all all \"scram-sha-256\""],"use_pg_rewind":true,"use_slots":false},"ttl":30}'
-    history: '[[1,218103968,"no recovery target specified"],[2,268435616,"no recovery target specified"],[3,369098912,"no recovery target specified"],[4,486539424,"no recovery target specified","2027-01-08T17:37:47.892341+00:00","orders-a-5d7v-0"]]'
+    history: '[[1,218103968,"no recovery target specified"],[2,268435616,"no recovery target specified"],[3,369098912,"no recovery target specified"],[4,486539424,"no recovery target specified"],[5,654311584,"no recovery target specified"],[6,956301472,"no recovery target specified"],[7,1023410336,"no recovery target specified","2027-01-08T18:04:09.520389+00:00","orders-a-5d7v-0"]]'
     initialize: '7728485662182330460'
-  creationTimestamp: '2027-01-08T17:37:39Z'
+  creationTimestamp: '2027-01-08T18:04:03Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/patroni: orders-ha
   name: orders-ha-config
   namespace: scenario-crunchy
-  resourceVersion: '7453'
-  uid: 476d06bf-9ff7-46a6-98cf-78ba1807b5bb
+  resourceVersion: '16541'
+  uid: 37e4293c-73c1-4176-9aca-36cdf0e0e992
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:39:54Z'
-  creationTimestamp: '2027-01-08T17:37:27Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:05:11Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
     postgres-operator.crunchydata.com/cluster: orders
     service.kubernetes.io/headless: ''
   name: orders-pods
   namespace: scenario-crunchy
-  resourceVersion: '8099'
-  uid: 77322094-b6ff-4c4e-bdc2-8eaade300080
+  resourceVersion: '16893'
+  uid: 47e44b7e-c317-4954-8491-5d23d4f3d757
 subsets:
 - addresses:
   - hostname: orders-a-5d7v-0
-    ip: 10.244.0.39
+    ip: 10.244.0.109
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-a-5d7v-0
       namespace: scenario-crunchy
-      uid: 4bbe0fd4-7d2f-41e2-9759-d16711af53df
-  - hostname: orders-a-qg8g-0
-    ip: 10.244.0.41
+      uid: 9fe6605c-13b1-4995-a99b-b23cf0dbc15e
+  - hostname: orders-a-lmqg-0
+    ip: 10.244.0.112
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-a-qg8g-0
+      name: orders-a-lmqg-0
       namespace: scenario-crunchy
-      uid: a97582d2-e096-4b05-9f14-52357e230d78
-  - hostname: orders-a-tftg-0
-    ip: 10.244.0.42
+      uid: be5510e9-330d-4aa1-9518-ebda51f9f8fc
+  - hostname: orders-a-nr56-0
+    ip: 10.244.0.113
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-a-tftg-0
+      name: orders-a-nr56-0
       namespace: scenario-crunchy
-      uid: 3727d7b7-8d45-4b40-9df2-25f506445ef5
-  - ip: 10.244.0.46
+      uid: 51ccb77e-352a-452d-8309-1069a5999924
+  - ip: 10.244.0.114
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-backup-fhbk-b88ph
+      name: orders-backup-8vsk-mxlk5
       namespace: scenario-crunchy
-      uid: 76d3364e-4b0c-4d79-94d6-a03f40f2e4e9
+      uid: 2abe6631-bafb-499a-801c-042db2e10f80
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T17:37:28Z'
+  creationTimestamp: '2027-01-08T18:03:53Z'
   labels:
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/role: primary
@@ -5525,12 +5435,12 @@ metadata:
     controller: true
     kind: PostgresCluster
     name: orders
-    uid: 12965230-2ac1-494b-9e78-3b2d6d1b20f3
-  resourceVersion: '7319'
-  uid: 6d3a8f74-66ac-41b5-8493-0431eaeff976
+    uid: 82d807ed-48ad-4253-9340-50690313379b
+  resourceVersion: '16431'
+  uid: 3d19552a-0bcc-4df2-85f8-c2738baac179
 subsets:
 - addresses:
-  - ip: 10.96.0.197
+  - ip: 10.96.0.94
   ports:
   - name: postgres
     port: 5432
@@ -5540,32 +5450,32 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:38:58Z'
-  creationTimestamp: '2027-01-08T17:37:28Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:05:05Z'
+  creationTimestamp: '2027-01-08T18:03:54Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
     postgres-operator.crunchydata.com/cluster: orders
     postgres-operator.crunchydata.com/role: replica
   name: orders-replicas
   namespace: scenario-crunchy
-  resourceVersion: '7822'
-  uid: e994dbf5-7150-4cfd-af8a-95b8f65da45f
+  resourceVersion: '16857'
+  uid: 77f20003-6844-4229-80fc-d6948423a633
 subsets:
 - addresses:
-  - ip: 10.244.0.41
+  - ip: 10.244.0.112
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-a-qg8g-0
+      name: orders-a-lmqg-0
       namespace: scenario-crunchy
-      uid: a97582d2-e096-4b05-9f14-52357e230d78
-  - ip: 10.244.0.42
+      uid: be5510e9-330d-4aa1-9518-ebda51f9f8fc
+  - ip: 10.244.0.113
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-a-tftg-0
+      name: orders-a-nr56-0
       namespace: scenario-crunchy
-      uid: 3727d7b7-8d45-4b40-9df2-25f506445ef5
+      uid: 51ccb77e-352a-452d-8309-1069a5999924
   ports:
   - name: postgres
     port: 5432

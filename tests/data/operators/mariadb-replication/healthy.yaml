@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T13:51:57Z'
+  creationTimestamp: '2027-01-08T17:45:21Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-mariadb-replication
   name: scenario-mariadb-replication
-  resourceVersion: '786'
-  uid: 1f30b48f-bddd-407e-b53a-c669ea87ca70
+  resourceVersion: '9705'
+  uid: 59f26198-f849-4b72-a182-d535fb994913
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T13:49:32Z'
+  creationTimestamp: '2027-01-08T17:07:39Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '749'
-  uid: 2c2beca3-47f3-436f-a658-ce88c4185ac8
+  resourceVersion: '9660'
+  uid: 468ee8f5-723e-4935-b5e3-1868508728b7
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T13:51:35Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:43:44Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T13:51:35Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:43:44Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T13:51:35Z'
-    lastTransitionTime: '2027-01-08T13:49:32Z'
+  - lastHeartbeatTime: '2027-01-08T17:43:44Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T13:51:35Z'
-    lastTransitionTime: '2027-01-08T13:49:33Z'
+  - lastHeartbeatTime: '2027-01-08T17:43:44Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T13:51:58Z'
+  creationTimestamp: '2027-01-08T17:45:22Z'
   labels:
     scenario: scenario-mariadb-replication
   name: scenario-mariadb-replication
-  resourceVersion: '790'
-  uid: bcff73d7-2e16-4753-9015-17e82299a148
+  resourceVersion: '9709'
+  uid: 072e134f-a8a6-4132-b9ea-b73f3ed9bb83
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,58 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:51:58Z'
+  creationTimestamp: '2027-01-08T17:45:24Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-1
-  resourceVersion: '1329'
-  uid: 012efab1-716b-4162-a565-b4d69567fa86
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: storage-orders-2
-    namespace: scenario-mariadb-replication
-    resourceVersion: '1277'
-    uid: 4d9d7ffb-bbb5-4254-b96b-7c0f7511312a
-  hostPath:
-    path: /tmp/scenario-mariadb-replication-1
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-mariadb-replication
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T13:52:35Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:51:59Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-13
-  resourceVersion: '1276'
-  uid: 3dd63a92-6d85-4105-a93e-dbc414ef6b4b
+  name: scenario-mariadb-replication-1799430323-1
+  resourceVersion: '9902'
+  uid: a9b88d37-b342-4961-abf5-320ff8e270a6
 spec:
   accessModes:
   - ReadWriteOnce
@@ -139,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: storage-orders-0
     namespace: scenario-mariadb-replication
-    resourceVersion: '1262'
-    uid: 9de69d9c-7423-47e3-a8ba-965c6649f52f
+    resourceVersion: '9882'
+    uid: 6185dd9b-24ca-4db0-b345-0624d9a0ede2
   hostPath:
-    path: /tmp/scenario-mariadb-replication-13
+    path: /tmp/scenario-mariadb-replication-1799430323-1
     type: ''
   nodeAffinity:
     required:
@@ -156,7 +112,7 @@ spec:
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T13:52:34Z'
+  lastPhaseTransitionTime: '2027-01-08T17:45:39Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -165,14 +121,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:51:58Z'
+  creationTimestamp: '2027-01-08T17:45:24Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-mariadb-replication
-  name: scenario-mariadb-replication-2
-  resourceVersion: '1317'
-  uid: bd4fa58a-38ed-45fa-b342-23a298c2b1f1
+  name: scenario-mariadb-replication-1799430323-10
+  resourceVersion: '9948'
+  uid: 3840c39d-d530-4b5c-9ed9-6f277ef1e6e3
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +139,10 @@ spec:
     kind: PersistentVolumeClaim
     name: storage-orders-1
     namespace: scenario-mariadb-replication
-    resourceVersion: '1278'
-    uid: 4e092fdf-7f7e-470a-b423-b538fd18dd70
+    resourceVersion: '9921'
+    uid: e710a141-da2d-44b1-82a5-20be27d594dc
   hostPath:
-    path: /tmp/scenario-mariadb-replication-2
+    path: /tmp/scenario-mariadb-replication-1799430323-10
     type: ''
   nodeAffinity:
     required:
@@ -200,13 +156,57 @@ spec:
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T13:52:36Z'
+  lastPhaseTransitionTime: '2027-01-08T17:45:41Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:45:25Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-mariadb-replication
+  name: scenario-mariadb-replication-1799430323-20
+  resourceVersion: '9957'
+  uid: 18480687-1414-4afa-b6af-86ac8f728f41
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: storage-orders-2
+    namespace: scenario-mariadb-replication
+    resourceVersion: '9898'
+    uid: d9197bc3-ac4e-4bea-b411-82324706048c
+  hostPath:
+    path: /tmp/scenario-mariadb-replication-1799430323-20
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-mariadb-replication
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:45:40Z'
   phase: Bound
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Database
 metadata:
-  creationTimestamp: '2027-01-08T13:53:06Z'
+  creationTimestamp: '2027-01-08T17:46:04Z'
   finalizers:
   - database.k8s.mariadb.com/finalizer
   generation: 1
@@ -218,9 +218,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1470'
-  uid: 4596f20f-0dc6-47ae-ad5c-eedd2fc69af9
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10160'
+  uid: da95db3c-3c70-4fa9-80ef-ac3cc4162f7d
 spec:
   characterSet: utf8
   collate: utf8_general_ci
@@ -231,7 +231,7 @@ spec:
   name: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:06Z'
+  - lastTransitionTime: '2027-01-08T17:46:04Z'
     message: Created
     reason: Created
     status: 'True'
@@ -240,7 +240,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Grant
 metadata:
-  creationTimestamp: '2027-01-08T13:53:07Z'
+  creationTimestamp: '2027-01-08T17:46:04Z'
   finalizers:
   - grant.k8s.mariadb.com/finalizer
   generation: 1
@@ -252,9 +252,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1479'
-  uid: 6b0141bf-af36-4117-8eb3-587551fd0bab
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10168'
+  uid: ccd7e12a-bac1-483a-8db6-85d1fbe6e0dc
 spec:
   cleanupPolicy: Skip
   database: mysql
@@ -272,7 +272,7 @@ spec:
   username: mariadb.sys
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:07Z'
+  - lastTransitionTime: '2027-01-08T17:46:05Z'
     message: Created
     reason: Created
     status: 'True'
@@ -285,7 +285,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: Grant
 metadata:
-  creationTimestamp: '2027-01-08T13:53:08Z'
+  creationTimestamp: '2027-01-08T17:46:05Z'
   finalizers:
   - grant.k8s.mariadb.com/finalizer
   generation: 1
@@ -297,9 +297,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1495'
-  uid: c14b5d8a-6f1f-4bf5-82a2-612241127730
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10178'
+  uid: b7910c07-c80f-412e-8a63-8d831154b51f
 spec:
   database: app
   grantOption: false
@@ -314,7 +314,7 @@ spec:
   username: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:08Z'
+  - lastTransitionTime: '2027-01-08T17:46:06Z'
     message: Created
     reason: Created
     status: 'True'
@@ -326,12 +326,12 @@ apiVersion: k8s.mariadb.com/v1alpha1
 kind: MariaDB
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T13:52:33Z'
+  creationTimestamp: '2027-01-08T17:45:38Z'
   generation: 2
   name: orders
   namespace: scenario-mariadb-replication
-  resourceVersion: '1496'
-  uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
+  resourceVersion: '10183'
+  uid: 7623974e-00d2-4a2f-8445-72c93811b628
 spec:
   database: app
   image: mariadb:10.11.19
@@ -342,7 +342,6 @@ spec:
   port: 3306
   readinessProbe:
     initialDelaySeconds: 3
-    periodSeconds: 5
   replicas: 3
   replicasAllowEvenNumber: false
   replication:
@@ -404,17 +403,17 @@ spec:
   username: app
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:07Z'
+  - lastTransitionTime: '2027-01-08T17:46:03Z'
     message: Running
     reason: StatefulSetReady
     status: 'True'
     type: Ready
-  - lastTransitionTime: '2027-01-08T13:52:40Z'
+  - lastTransitionTime: '2027-01-08T17:45:39Z'
     message: Updated
     reason: Updated
     status: 'True'
     type: Updated
-  - lastTransitionTime: '2027-01-08T13:53:05Z'
+  - lastTransitionTime: '2027-01-08T17:46:03Z'
     message: Replication configured
     reason: ReplicationConfigured
     status: 'True'
@@ -426,9 +425,9 @@ status:
   replication:
     replicas:
       orders-1:
-        gtidCurrentPos: 0-10-10
-        gtidIOPos: 0-10-10
-        lastErrorTransitionTime: '2027-01-08T13:53:05Z'
+        gtidCurrentPos: 0-10-13
+        gtidIOPos: 0-10-13
+        lastErrorTransitionTime: '2027-01-08T17:46:03Z'
         lastIOErrno: 0
         lastIOError: ''
         lastSQLErrno: 0
@@ -438,9 +437,9 @@ status:
         slaveSQLRunning: true
         usingGtid: Current_Pos
       orders-2:
-        gtidCurrentPos: 0-10-10
-        gtidIOPos: 0-10-10
-        lastErrorTransitionTime: '2027-01-08T13:53:05Z'
+        gtidCurrentPos: 0-10-13
+        gtidIOPos: 0-10-13
+        lastErrorTransitionTime: '2027-01-08T17:46:03Z'
         lastIOErrno: 0
         lastIOError: ''
         lastSQLErrno: 0
@@ -453,30 +452,30 @@ status:
       orders-0: Primary
       orders-1: Replica
       orders-2: Replica
-  rootPasswordHash: d155fe590c1ce980275a5523172902cb281cb04a82946302af9d68f741c42852
+  rootPasswordHash: 9de8150bc748c2dd817cda25026275e70efa7e3501142778be9b7df05dd7eace
   tls:
     caBundle:
     - issuer: CN=orders-ca
-      notAfter: '2030-01-07T13:52:34Z'
-      notBefore: '2027-01-08T12:52:34Z'
+      notAfter: '2030-01-07T17:45:38Z'
+      notBefore: '2027-01-08T16:45:38Z'
       subject: CN=orders-ca
     clientCert:
       issuer: CN=orders-ca
-      notAfter: '2027-04-08T13:52:34Z'
-      notBefore: '2027-01-08T12:52:34Z'
+      notAfter: '2027-04-08T17:45:38Z'
+      notBefore: '2027-01-08T16:45:38Z'
       subject: CN=orders-client
     serverCert:
       issuer: CN=orders-ca
-      notAfter: '2027-04-08T13:52:34Z'
-      notBefore: '2027-01-08T12:52:34Z'
+      notAfter: '2027-04-08T17:45:38Z'
+      notBefore: '2027-01-08T16:45:38Z'
       subject: CN=orders.scenario-mariadb-replication.svc.cluster.local
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: PhysicalBackup
 metadata:
   annotations:
-    firebreak.dev/written: '{"compression":"gzip","mariaDbRef":{"name":"orders"},"maxRetention":"168h","schedule":{"cron":"0 1 * * *","immediate":true},"storage":{"s3":{"accessKeyIdSecretKeyRef":{"key":"AWS_ACCESS_KEY_ID","name":"backup-credentials"},"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8333","prefix":"scenario-mariadb-replication/orders/20270108-dd4bfab3/daily","region":"us-east-1","secretAccessKeySecretKeyRef":{"key":"AWS_SECRET_ACCESS_KEY","name":"backup-credentials"}}},"target":"PreferReplica"}'
-  creationTimestamp: '2027-01-08T13:52:36Z'
+    firebreak.dev/written: '{"compression":"gzip","mariaDbRef":{"name":"orders"},"maxRetention":"168h","schedule":{"cron":"0 5 * * *","immediate":true},"storage":{"s3":{"accessKeyIdSecretKeyRef":{"key":"AWS_ACCESS_KEY_ID","name":"backup-credentials"},"bucket":"backups","endpoint":"s3.s3.svc.cluster.local:8333","prefix":"scenario-mariadb-replication/orders/20270108-b693c36e/daily","region":"us-east-1","secretAccessKeySecretKeyRef":{"key":"AWS_SECRET_ACCESS_KEY","name":"backup-credentials"}}},"target":"PreferReplica"}'
+  creationTimestamp: '2027-01-08T17:45:42Z'
   generation: 2
   labels:
     app.kubernetes.io/managed-by: firebreak
@@ -488,9 +487,9 @@ metadata:
     controller: false
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1601'
-  uid: 1309aa77-e059-448a-bf3c-b14340a18dac
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10246'
+  uid: 7449b8a3-098f-446d-b257-e49f9b34c9a3
 spec:
   backoffLimit: 5
   compression: gzip
@@ -502,7 +501,7 @@ spec:
   maxRetention: 168h
   restartPolicy: OnFailure
   schedule:
-    cron: 0 1 * * *
+    cron: 0 5 * * *
     immediate: true
     suspend: false
   serviceAccountName: orders-fb-daily
@@ -513,7 +512,7 @@ spec:
         name: backup-credentials
       bucket: backups
       endpoint: s3.s3.svc.cluster.local:8333
-      prefix: scenario-mariadb-replication/orders/20270108-dd4bfab3/daily
+      prefix: scenario-mariadb-replication/orders/20270108-b693c36e/daily
       region: us-east-1
       secretAccessKeySecretKeyRef:
         key: AWS_SECRET_ACCESS_KEY
@@ -523,18 +522,18 @@ spec:
   timeout: 1h0m0s
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:21Z'
+  - lastTransitionTime: '2027-01-08T17:46:20Z'
     message: Success
     reason: JobComplete
     status: 'True'
     type: Complete
-  lastScheduleCheckTime: '2027-01-08T13:53:08Z'
-  lastScheduleTime: '2027-01-08T13:53:08Z'
+  lastScheduleCheckTime: '2027-01-08T17:46:08Z'
+  lastScheduleTime: '2027-01-08T17:46:08Z'
 ---
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: User
 metadata:
-  creationTimestamp: '2027-01-08T13:53:06Z'
+  creationTimestamp: '2027-01-08T17:46:04Z'
   finalizers:
   - user.k8s.mariadb.com/finalizer
   generation: 1
@@ -546,9 +545,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1472'
-  uid: d41fa471-b2eb-4a40-a7fd-26adb56f104f
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10162'
+  uid: 6cf19b27-6077-4943-95cd-9c2548aa6539
 spec:
   cleanupPolicy: Skip
   host: localhost
@@ -561,7 +560,7 @@ spec:
   passwordPlugin: {}
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:06Z'
+  - lastTransitionTime: '2027-01-08T17:46:04Z'
     message: Created
     reason: Created
     status: 'True'
@@ -570,7 +569,7 @@ status:
 apiVersion: k8s.mariadb.com/v1alpha1
 kind: User
 metadata:
-  creationTimestamp: '2027-01-08T13:53:07Z'
+  creationTimestamp: '2027-01-08T17:46:05Z'
   finalizers:
   - user.k8s.mariadb.com/finalizer
   generation: 1
@@ -582,9 +581,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1483'
-  uid: bfbbba7c-ae21-4cb1-85c2-0c2fd2e7f34c
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10172'
+  uid: a9617871-d275-487e-bbfb-0c086cecd611
 spec:
   host: '%'
   mariaDbRef:
@@ -599,7 +598,7 @@ spec:
     name: orders-password
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:53:07Z'
+  - lastTransitionTime: '2027-01-08T17:46:05Z'
     message: Created
     reason: Created
     status: 'True'
@@ -611,7 +610,7 @@ metadata:
   annotations:
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T17:45:39Z'
   generation: 1
   name: orders
   namespace: scenario-mariadb-replication
@@ -621,9 +620,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1444'
-  uid: f570ab03-0173-478f-b72e-e1e01432cf06
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10130'
+  uid: b372bc78-bb32-4706-9a52-365a175e2313
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Delete
@@ -639,12 +638,12 @@ spec:
   template:
     metadata:
       annotations:
-        k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-        k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+        k8s.mariadb.com/ca: b2b311976d9d4900723af2b88d118c05c317dd98a702c0a690b7ca10cf43cbe4
+        k8s.mariadb.com/client-cert: 79a79b6b35340c30db0af95fe61a7eeb4425fd8ace44e3166b5e0b8d82fe91c2
         k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
         k8s.mariadb.com/mariadb: orders
         k8s.mariadb.com/replication: ''
-        k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
+        k8s.mariadb.com/server-cert: 17bc4342a6e9252d2f5869a21aa54452f20edc8c853425a42e76f25d5c25bc9b
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/name: mariadb
@@ -726,7 +725,7 @@ spec:
             port: 5566
             scheme: HTTP
           initialDelaySeconds: 3
-          periodSeconds: 5
+          periodSeconds: 10
           successThreshold: 1
           timeoutSeconds: 5
         resources: {}
@@ -1019,11 +1018,11 @@ status:
   availableReplicas: 3
   collisionCount: 0
   currentReplicas: 3
-  currentRevision: orders-6bc6495cbc
+  currentRevision: orders-595dd486c8
   observedGeneration: 1
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-6bc6495cbc
+  updateRevision: orders-595dd486c8
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -1031,12 +1030,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T13:53:13Z'
+  creationTimestamp: '2027-01-08T17:46:09Z'
   generation: 1
   name: client
   namespace: scenario-mariadb-replication
-  resourceVersion: '1575'
-  uid: 3d7cad58-ced9-456b-bff9-9866d2aa2edd
+  resourceVersion: '10199'
+  uid: 7fb570b3-f2a3-4330-be62-5b8929b5dd9b
 spec:
   containers:
   - command:
@@ -1044,7 +1043,7 @@ spec:
     - /pods/writer.py
     - mariadb
     - orders-primary
-    - '941639200'
+    - '943036800'
     env:
     - name: PGPASSWORD
       valueFrom:
@@ -1054,7 +1053,9 @@ spec:
     image: mariadb:e2e
     imagePullPolicy: IfNotPresent
     name: client
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: File
     volumeMounts:
@@ -1088,27 +1089,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:15Z'
+    lastTransitionTime: '2027-01-08T17:46:11Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:13Z'
+    lastTransitionTime: '2027-01-08T17:46:09Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:15Z'
+    lastTransitionTime: '2027-01-08T17:46:11Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:15Z'
+    lastTransitionTime: '2027-01-08T17:46:11Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:13Z'
+    lastTransitionTime: '2027-01-08T17:46:09Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1117,40 +1118,42 @@ status:
     lastState: {}
     name: client
     ready: true
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:53:14Z'
+        startedAt: '2027-01-08T17:46:10Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.12
-  qosClass: BestEffort
-  startTime: '2027-01-08T13:53:13Z'
+  podIP: 10.244.0.64
+  qosClass: Burstable
+  startTime: '2027-01-08T17:46:09Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-    k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+    k8s.mariadb.com/ca: b2b311976d9d4900723af2b88d118c05c317dd98a702c0a690b7ca10cf43cbe4
+    k8s.mariadb.com/client-cert: 79a79b6b35340c30db0af95fe61a7eeb4425fd8ace44e3166b5e0b8d82fe91c2
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
-  creationTimestamp: '2027-01-08T13:52:34Z'
+    k8s.mariadb.com/server-cert: 17bc4342a6e9252d2f5869a21aa54452f20edc8c853425a42e76f25d5c25bc9b
+  creationTimestamp: '2027-01-08T17:45:39Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-6bc6495cbc
+    controller-revision-hash: orders-595dd486c8
     k8s.mariadb.com/role: primary
     statefulset.kubernetes.io/pod-name: orders-0
   name: orders-0
@@ -1161,9 +1164,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1459'
-  uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+    uid: b372bc78-bb32-4706-9a52-365a175e2313
+  resourceVersion: '10152'
+  uid: 65214009-b66e-4a50-8906-3a55f2cbfd5f
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1240,7 +1243,7 @@ spec:
         port: 5566
         scheme: HTTP
       initialDelaySeconds: 3
-      periodSeconds: 5
+      periodSeconds: 10
       successThreshold: 1
       timeoutSeconds: 5
     resources: {}
@@ -1531,27 +1534,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:37Z'
+    lastTransitionTime: '2027-01-08T17:45:43Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:39Z'
+    lastTransitionTime: '2027-01-08T17:45:45Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:55Z'
+    lastTransitionTime: '2027-01-08T17:45:55Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:55Z'
+    lastTransitionTime: '2027-01-08T17:45:55Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:34Z'
+    lastTransitionTime: '2027-01-08T17:45:39Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1565,7 +1568,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:40Z'
+        startedAt: '2027-01-08T17:45:46Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1586,7 +1589,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:40Z'
+        startedAt: '2027-01-08T17:45:45Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1610,9 +1613,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:52:39Z'
+        finishedAt: '2027-01-08T17:45:45Z'
         reason: Completed
-        startedAt: '2027-01-08T13:52:37Z'
+        startedAt: '2027-01-08T17:45:42Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -1626,28 +1629,28 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.9
+  podIP: 10.244.0.61
   qosClass: BestEffort
-  startTime: '2027-01-08T13:52:34Z'
+  startTime: '2027-01-08T17:45:39Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-    k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+    k8s.mariadb.com/ca: b2b311976d9d4900723af2b88d118c05c317dd98a702c0a690b7ca10cf43cbe4
+    k8s.mariadb.com/client-cert: 79a79b6b35340c30db0af95fe61a7eeb4425fd8ace44e3166b5e0b8d82fe91c2
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
-  creationTimestamp: '2027-01-08T13:52:35Z'
+    k8s.mariadb.com/server-cert: 17bc4342a6e9252d2f5869a21aa54452f20edc8c853425a42e76f25d5c25bc9b
+  creationTimestamp: '2027-01-08T17:45:40Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-6bc6495cbc
+    controller-revision-hash: orders-595dd486c8
     k8s.mariadb.com/role: replica
     statefulset.kubernetes.io/pod-name: orders-1
   name: orders-1
@@ -1658,9 +1661,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1460'
-  uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
+    uid: b372bc78-bb32-4706-9a52-365a175e2313
+  resourceVersion: '10149'
+  uid: 8394996a-7140-4cd3-ab52-f1f2f324def0
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1737,7 +1740,7 @@ spec:
         port: 5566
         scheme: HTTP
       initialDelaySeconds: 3
-      periodSeconds: 5
+      periodSeconds: 10
       successThreshold: 1
       timeoutSeconds: 5
     resources: {}
@@ -2028,27 +2031,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:40Z'
+    lastTransitionTime: '2027-01-08T17:45:44Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:42Z'
+    lastTransitionTime: '2027-01-08T17:45:46Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:54Z'
+    lastTransitionTime: '2027-01-08T17:45:56Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:54Z'
+    lastTransitionTime: '2027-01-08T17:45:56Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:37Z'
+    lastTransitionTime: '2027-01-08T17:45:41Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2062,7 +2065,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:44Z'
+        startedAt: '2027-01-08T17:45:47Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2083,7 +2086,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:43Z'
+        startedAt: '2027-01-08T17:45:47Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2107,9 +2110,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:52:42Z'
+        finishedAt: '2027-01-08T17:45:45Z'
         reason: Completed
-        startedAt: '2027-01-08T13:52:40Z'
+        startedAt: '2027-01-08T17:45:44Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2123,28 +2126,28 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.11
+  podIP: 10.244.0.62
   qosClass: BestEffort
-  startTime: '2027-01-08T13:52:37Z'
+  startTime: '2027-01-08T17:45:41Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    k8s.mariadb.com/ca: a655a4422fec33b3c57a8a85d9259de44e2a5750b08db4468781f1c5f18f9993
-    k8s.mariadb.com/client-cert: c9540e8f3c0a1cbc7a0805c9c9975c783d1796f8568ec35d96aff32473cc2043
+    k8s.mariadb.com/ca: b2b311976d9d4900723af2b88d118c05c317dd98a702c0a690b7ca10cf43cbe4
+    k8s.mariadb.com/client-cert: 79a79b6b35340c30db0af95fe61a7eeb4425fd8ace44e3166b5e0b8d82fe91c2
     k8s.mariadb.com/config-tls: 169a08c8cb9d9b89643267e720eb6e3c3c7894d6c18d429404a88d762c7388cd
     k8s.mariadb.com/mariadb: orders
     k8s.mariadb.com/replication: ''
-    k8s.mariadb.com/server-cert: 5740ee151f5d88315651abaf0017ceca3796b9e40cb362048bdea6d4e0c97ed8
-  creationTimestamp: '2027-01-08T13:52:35Z'
+    k8s.mariadb.com/server-cert: 17bc4342a6e9252d2f5869a21aa54452f20edc8c853425a42e76f25d5c25bc9b
+  creationTimestamp: '2027-01-08T17:45:40Z'
   generateName: orders-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/name: mariadb
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-6bc6495cbc
+    controller-revision-hash: orders-595dd486c8
     k8s.mariadb.com/role: replica
     statefulset.kubernetes.io/pod-name: orders-2
   name: orders-2
@@ -2155,9 +2158,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1461'
-  uid: 1849f4f2-9bed-4902-bbc4-78e26eb1316d
+    uid: b372bc78-bb32-4706-9a52-365a175e2313
+  resourceVersion: '10151'
+  uid: fef413ae-92d1-448a-b22e-4f4717b0f33b
 spec:
   automountServiceAccountToken: false
   containers:
@@ -2234,7 +2237,7 @@ spec:
         port: 5566
         scheme: HTTP
       initialDelaySeconds: 3
-      periodSeconds: 5
+      periodSeconds: 10
       successThreshold: 1
       timeoutSeconds: 5
     resources: {}
@@ -2525,27 +2528,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:38Z'
+    lastTransitionTime: '2027-01-08T17:45:44Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:42Z'
+    lastTransitionTime: '2027-01-08T17:45:46Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:57Z'
+    lastTransitionTime: '2027-01-08T17:45:56Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:57Z'
+    lastTransitionTime: '2027-01-08T17:45:56Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:52:36Z'
+    lastTransitionTime: '2027-01-08T17:45:41Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2559,7 +2562,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:43Z'
+        startedAt: '2027-01-08T17:45:47Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2580,7 +2583,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T13:52:43Z'
+        startedAt: '2027-01-08T17:45:47Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2604,9 +2607,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:52:41Z'
+        finishedAt: '2027-01-08T17:45:45Z'
         reason: Completed
-        startedAt: '2027-01-08T13:52:38Z'
+        startedAt: '2027-01-08T17:45:44Z'
     volumeMounts:
     - mountPath: /etc/mysql/conf.d
       name: config
@@ -2620,32 +2623,32 @@ status:
       name: serviceaccount
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.10
+  podIP: 10.244.0.63
   qosClass: BestEffort
-  startTime: '2027-01-08T13:52:36Z'
+  startTime: '2027-01-08T17:45:41Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T13:53:14Z'
-  generateName: orders-fb-daily-20270108135308-
+  creationTimestamp: '2027-01-08T17:46:13Z'
+  generateName: orders-fb-daily-20270108174608-
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    batch.kubernetes.io/job-name: orders-fb-daily-20270108135308
-    controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    job-name: orders-fb-daily-20270108135308
-  name: orders-fb-daily-20270108135308-2hrbh
+    batch.kubernetes.io/controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+    batch.kubernetes.io/job-name: orders-fb-daily-20270108174608
+    controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+    job-name: orders-fb-daily-20270108174608
+  name: orders-fb-daily-20270108174608-sn575
   namespace: scenario-mariadb-replication
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: orders-fb-daily-20270108135308
-    uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-  resourceVersion: '1598'
-  uid: 9b074296-5c1c-4064-a8ef-50a5fde81c8d
+    name: orders-fb-daily-20270108174608
+    uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+  resourceVersion: '10243'
+  uid: 13219694-6db6-40b7-8701-cd7fd382698a
 spec:
   affinity:
     podAffinity:
@@ -2678,7 +2681,7 @@ spec:
     - --s3-region
     - us-east-1
     - --s3-prefix
-    - scenario-mariadb-replication/orders/20270108-dd4bfab3/daily
+    - scenario-mariadb-replication/orders/20270108-b693c36e/daily
     - --physical-backup-dir-path
     - /backup/full
     env:
@@ -2709,7 +2712,7 @@ spec:
   enableServiceLinks: true
   initContainers:
   - args:
-    - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108135308.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
+    - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108174608.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
     command:
     - bash
     - -c
@@ -2788,30 +2791,30 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:20Z'
+    lastTransitionTime: '2027-01-08T17:46:19Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:17Z'
+    lastTransitionTime: '2027-01-08T17:46:16Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:19Z'
+    lastTransitionTime: '2027-01-08T17:46:18Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:19Z'
+    lastTransitionTime: '2027-01-08T17:46:18Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T13:53:14Z'
+    lastTransitionTime: '2027-01-08T17:46:13Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -2826,9 +2829,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:53:18Z'
+        finishedAt: '2027-01-08T17:46:17Z'
         reason: Completed
-        startedAt: '2027-01-08T13:53:17Z'
+        startedAt: '2027-01-08T17:46:16Z'
     volumeMounts:
     - mountPath: /backup
       name: backup
@@ -2848,9 +2851,9 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T13:53:16Z'
+        finishedAt: '2027-01-08T17:46:15Z'
         reason: Completed
-        startedAt: '2027-01-08T13:53:15Z'
+        startedAt: '2027-01-08T17:46:14Z'
     volumeMounts:
     - mountPath: /backup
       name: backup
@@ -2860,9 +2863,9 @@ status:
       name: storage
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.13
+  podIP: 10.244.0.65
   qosClass: BestEffort
-  startTime: '2027-01-08T13:53:14Z'
+  startTime: '2027-01-08T17:46:13Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -2870,7 +2873,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T17:45:39Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -2885,9 +2888,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1274'
-  uid: 9de69d9c-7423-47e3-a8ba-965c6649f52f
+    uid: b372bc78-bb32-4706-9a52-365a175e2313
+  resourceVersion: '9896'
+  uid: 6185dd9b-24ca-4db0-b345-0624d9a0ede2
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2896,7 +2899,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-13
+  volumeName: scenario-mariadb-replication-1799430323-1
 status:
   accessModes:
   - ReadWriteOnce
@@ -2910,7 +2913,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:52:35Z'
+  creationTimestamp: '2027-01-08T17:45:39Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -2925,9 +2928,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1310'
-  uid: 4e092fdf-7f7e-470a-b423-b538fd18dd70
+    uid: b372bc78-bb32-4706-9a52-365a175e2313
+  resourceVersion: '9939'
+  uid: e710a141-da2d-44b1-82a5-20be27d594dc
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2936,7 +2939,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-2
+  volumeName: scenario-mariadb-replication-1799430323-10
 status:
   accessModes:
   - ReadWriteOnce
@@ -2950,7 +2953,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T13:52:35Z'
+  creationTimestamp: '2027-01-08T17:45:39Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -2965,9 +2968,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: f570ab03-0173-478f-b72e-e1e01432cf06
-  resourceVersion: '1311'
-  uid: 4d9d7ffb-bbb5-4254-b96b-7c0f7511312a
+    uid: b372bc78-bb32-4706-9a52-365a175e2313
+  resourceVersion: '9932'
+  uid: d9197bc3-ac4e-4bea-b411-82324706048c
 spec:
   accessModes:
   - ReadWriteOnce
@@ -2976,7 +2979,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-mariadb-replication
   volumeMode: Filesystem
-  volumeName: scenario-mariadb-replication-1
+  volumeName: scenario-mariadb-replication-1799430323-20
 status:
   accessModes:
   - ReadWriteOnce
@@ -2987,7 +2990,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   name: orders
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -2996,13 +2999,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1337'
-  uid: cc86ec3d-b273-47cc-bfe2-d12853b74619
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '9982'
+  uid: a72cd993-996d-44f9-a56f-f774646fd4bc
 spec:
-  clusterIP: 10.96.0.240
+  clusterIP: 10.96.0.50
   clusterIPs:
-  - 10.96.0.240
+  - 10.96.0.50
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3023,7 +3026,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:38Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   name: orders-internal
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3032,9 +3035,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1331'
-  uid: c88acec7-fa9d-4744-9f15-d3e9f4f5c499
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '9976'
+  uid: 1ccc54e2-49a2-4e92-8e4a-202c502c27ac
 spec:
   clusterIP: None
   clusterIPs:
@@ -3068,7 +3071,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   name: orders-primary
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3077,13 +3080,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1341'
-  uid: 71c896f9-3aeb-4308-b6fd-ecce8acf035c
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '9987'
+  uid: 9f7df9c5-e962-41bd-a1de-cb1415ddb268
 spec:
-  clusterIP: 10.96.0.196
+  clusterIP: 10.96.0.138
   clusterIPs:
-  - 10.96.0.196
+  - 10.96.0.138
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3105,7 +3108,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   name: orders-secondary
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3114,13 +3117,13 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1345'
-  uid: 7b0fb40f-f2d2-461e-9d2d-015db3788732
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '9991'
+  uid: 3b4bd2a5-e7e0-45c7-950f-56e536cf0eaa
 spec:
-  clusterIP: 10.96.0.90
+  clusterIP: 10.96.0.60
   clusterIPs:
-  - 10.96.0.90
+  - 10.96.0.60
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -3138,7 +3141,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T13:52:38Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   generation: 1
   name: orders
   namespace: scenario-mariadb-replication
@@ -3148,9 +3151,9 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1441'
-  uid: 86863034-8c55-4434-a09f-5d11b0a8232b
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '10127'
+  uid: 3e56af57-0454-4a9c-ad01-7f54f8ebd985
 spec:
   minAvailable: 50%
   selector:
@@ -3159,7 +3162,7 @@ spec:
       app.kubernetes.io/name: mariadb
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T13:52:57Z'
+  - lastTransitionTime: '2027-01-08T17:45:56Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -3174,14 +3177,14 @@ status:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  creationTimestamp: '2027-01-08T13:53:14Z'
+  creationTimestamp: '2027-01-08T17:46:13Z'
   generation: 1
   labels:
-    batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    batch.kubernetes.io/job-name: orders-fb-daily-20270108135308
-    controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-    job-name: orders-fb-daily-20270108135308
-  name: orders-fb-daily-20270108135308
+    batch.kubernetes.io/controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+    batch.kubernetes.io/job-name: orders-fb-daily-20270108174608
+    controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+    job-name: orders-fb-daily-20270108174608
+  name: orders-fb-daily-20270108174608
   namespace: scenario-mariadb-replication
   ownerReferences:
   - apiVersion: k8s.mariadb.com/v1alpha1
@@ -3189,9 +3192,9 @@ metadata:
     controller: true
     kind: PhysicalBackup
     name: orders-fb-daily
-    uid: 1309aa77-e059-448a-bf3c-b14340a18dac
-  resourceVersion: '1599'
-  uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
+    uid: 7449b8a3-098f-446d-b257-e49f9b34c9a3
+  resourceVersion: '10244'
+  uid: d230d962-f10d-4df8-8941-4f63c5d77d32
 spec:
   backoffLimit: 5
   completionMode: NonIndexed
@@ -3201,16 +3204,16 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
+      batch.kubernetes.io/controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
   suspend: false
   template:
     metadata:
       labels:
-        batch.kubernetes.io/controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-        batch.kubernetes.io/job-name: orders-fb-daily-20270108135308
-        controller-uid: c723fb00-c3e7-4b21-a04c-6f2681e85b15
-        job-name: orders-fb-daily-20270108135308
-      name: orders-fb-daily-20270108135308
+        batch.kubernetes.io/controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+        batch.kubernetes.io/job-name: orders-fb-daily-20270108174608
+        controller-uid: d230d962-f10d-4df8-8941-4f63c5d77d32
+        job-name: orders-fb-daily-20270108174608
+      name: orders-fb-daily-20270108174608
       namespace: scenario-mariadb-replication
     spec:
       affinity:
@@ -3244,7 +3247,7 @@ spec:
         - --s3-region
         - us-east-1
         - --s3-prefix
-        - scenario-mariadb-replication/orders/20270108-dd4bfab3/daily
+        - scenario-mariadb-replication/orders/20270108-b693c36e/daily
         - --physical-backup-dir-path
         - /backup/full
         env:
@@ -3274,7 +3277,7 @@ spec:
       dnsPolicy: ClusterFirst
       initContainers:
       - args:
-        - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108135308.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
+        - "set -euo pipefail;echo \U0001F4BE Writing target file: /backup/0-backup-target.txt;printf \"/backup/physicalbackup-20270108174608.xb.gz\" > /backup/0-backup-target.txt;echo \U0001F4BE Taking backup: $(cat '/backup/0-backup-target.txt');mariadb-backup --user=${MARIADB_OPERATOR_USER} --password=${MARIADB_OPERATOR_PASSWORD} --host=orders-1.orders-internal.scenario-mariadb-replication.svc.cluster.local --port=3306 --backup --stream=xbstream --databases-exclude='lost+found' --ssl --ssl-ca /etc/pki/ca.crt --ssl-cert /etc/pki/client.crt --ssl-key /etc/pki/client.key --ssl-verify-server-cert --slave-info --safe-slave-backup > $(cat '/backup/0-backup-target.txt')"
         command:
         - bash
         - -c
@@ -3339,22 +3342,22 @@ spec:
         persistentVolumeClaim:
           claimName: storage-orders-1
 status:
-  completionTime: '2027-01-08T13:53:21Z'
+  completionTime: '2027-01-08T17:46:20Z'
   conditions:
-  - lastProbeTime: '2027-01-08T13:53:21Z'
-    lastTransitionTime: '2027-01-08T13:53:21Z'
+  - lastProbeTime: '2027-01-08T17:46:20Z'
+    lastTransitionTime: '2027-01-08T17:46:20Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T13:53:21Z'
-    lastTransitionTime: '2027-01-08T13:53:21Z'
+  - lastProbeTime: '2027-01-08T17:46:20Z'
+    lastTransitionTime: '2027-01-08T17:46:20Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
   ready: 0
-  startTime: '2027-01-08T13:53:14Z'
+  startTime: '2027-01-08T17:46:13Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -3362,7 +3365,7 @@ status:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T17:45:38Z'
   name: orders-config-default
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3371,14 +3374,14 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1248'
-  uid: dd105f1d-41b1-4e55-b5da-4fe6ca162ab4
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '9869'
+  uid: aa28e1ad-5712-4c9e-a071-84c348d84323
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T13:52:34Z'
+  creationTimestamp: '2027-01-08T17:45:38Z'
   name: orders-config-tls
   namespace: scenario-mariadb-replication
   ownerReferences:
@@ -3387,45 +3390,45 @@ metadata:
     controller: true
     kind: MariaDB
     name: orders
-    uid: b8794ecf-88b3-43f0-8bf1-4699e2f804dd
-  resourceVersion: '1253'
-  uid: b4aa30bd-33c7-4f81-a111-2b2a2fa85733
+    uid: 7623974e-00d2-4a2f-8445-72c93811b628
+  resourceVersion: '9874'
+  uid: aab26b09-6da2-4f23-88d6-57bb3f3f6340
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T13:52:57Z'
-  creationTimestamp: '2027-01-08T13:52:39Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:45:56Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders
   namespace: scenario-mariadb-replication
-  resourceVersion: '1440'
-  uid: 5bf351a9-07db-4c54-ae43-93d655b91f35
+  resourceVersion: '10126'
+  uid: 17052b41-6e93-44c7-9d1b-fe21a05d13f0
 subsets:
 - addresses:
-  - ip: 10.244.0.10
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-2
-      namespace: scenario-mariadb-replication
-      uid: 1849f4f2-9bed-4902-bbc4-78e26eb1316d
-  - ip: 10.244.0.11
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-1
-      namespace: scenario-mariadb-replication
-      uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
-  - ip: 10.244.0.9
+  - ip: 10.244.0.61
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+      uid: 65214009-b66e-4a50-8906-3a55f2cbfd5f
+  - ip: 10.244.0.62
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-1
+      namespace: scenario-mariadb-replication
+      uid: 8394996a-7140-4cd3-ab52-f1f2f324def0
+  - ip: 10.244.0.63
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-2
+      namespace: scenario-mariadb-replication
+      uid: fef413ae-92d1-448a-b22e-4f4717b0f33b
   ports:
   - name: mariadb
     port: 3306
@@ -3434,40 +3437,40 @@ subsets:
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T13:52:39Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
     service.kubernetes.io/headless: ''
   name: orders-internal
   namespace: scenario-mariadb-replication
-  resourceVersion: '1364'
-  uid: 3448bede-6e14-49af-a259-b7f553afdf6b
+  resourceVersion: '10010'
+  uid: 2cccdcdc-3e4b-4ad4-bd59-bca2f99226a4
 subsets:
 - addresses:
-  - hostname: orders-2
-    ip: 10.244.0.10
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-2
-      namespace: scenario-mariadb-replication
-      uid: 1849f4f2-9bed-4902-bbc4-78e26eb1316d
-  - hostname: orders-1
-    ip: 10.244.0.11
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-1
-      namespace: scenario-mariadb-replication
-      uid: e6c7ae9b-7f47-4a3d-a8ee-36896c389cff
   - hostname: orders-0
-    ip: 10.244.0.9
+    ip: 10.244.0.61
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+      uid: 65214009-b66e-4a50-8906-3a55f2cbfd5f
+  - hostname: orders-1
+    ip: 10.244.0.62
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-1
+      namespace: scenario-mariadb-replication
+      uid: 8394996a-7140-4cd3-ab52-f1f2f324def0
+  - hostname: orders-2
+    ip: 10.244.0.63
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-2
+      namespace: scenario-mariadb-replication
+      uid: fef413ae-92d1-448a-b22e-4f4717b0f33b
   ports:
   - name: agent-probe
     port: 5566
@@ -3483,23 +3486,23 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T13:52:55Z'
-  creationTimestamp: '2027-01-08T13:52:39Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:45:55Z'
+  creationTimestamp: '2027-01-08T17:45:44Z'
   labels:
     endpoints.kubernetes.io/managed-by: endpoint-controller
   name: orders-primary
   namespace: scenario-mariadb-replication
-  resourceVersion: '1433'
-  uid: d26cfe51-a57a-4c37-a9dc-9b0155635d6a
+  resourceVersion: '10111'
+  uid: 4787aba6-96c9-4424-80f3-05f142922058
 subsets:
 - addresses:
-  - ip: 10.244.0.9
+  - ip: 10.244.0.61
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-mariadb-replication
-      uid: dfaf23f9-12c8-4b0c-bbfc-4dd89c6b0963
+      uid: 65214009-b66e-4a50-8906-3a55f2cbfd5f
   ports:
   - name: mariadb
     port: 3306

@@ -1,15 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  annotations:
-    x: y
-  creationTimestamp: '2027-01-08T14:04:10Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-zalando
   name: scenario-zalando
-  resourceVersion: '4633'
-  uid: 469b2241-6375-4de7-941a-45ffbb273fcc
+  resourceVersion: '11635'
+  uid: 8a155419-bb08-4c8b-83bb-84b658b5f0da
 spec:
   finalizers:
   - kubernetes
@@ -22,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T13:49:29Z'
+  creationTimestamp: '2027-01-08T17:07:39Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -30,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '6245'
-  uid: 1d18b1dd-14d7-4f26-aae1-c68df2b90236
+  resourceVersion: '11304'
+  uid: 468ee8f5-723e-4935-b5e3-1868508728b7
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T14:21:41Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T14:21:41Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T14:21:41Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T14:21:41Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -63,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T14:04:26Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   labels:
     scenario: scenario-zalando
   name: scenario-zalando
-  resourceVersion: '3199'
-  uid: fb1460b2-2886-4b66-894a-4bd4fbfdaea6
+  resourceVersion: '11637'
+  uid: 99f74277-3a5b-4137-bb72-95bd0840438d
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -79,102 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:32Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-zalando
-  name: scenario-zalando-12
-  resourceVersion: '3381'
-  uid: fc73c37e-6f65-4da6-95c8-7f9fe2d55dbd
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: pgdata-orders-0
-    namespace: scenario-zalando
-    resourceVersion: '3363'
-    uid: f8ecb833-6947-43ac-b228-5bc3d7971a71
-  hostPath:
-    path: /tmp/scenario-zalando-12
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:05:10Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-16
-  resourceVersion: '3407'
-  uid: c0dc87d2-5777-413b-92ce-abaa6e1fcb8f
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: pgdata-orders-1
-    namespace: scenario-zalando
-    resourceVersion: '3392'
-    uid: 0b3be7d3-5a67-431c-b0c3-8add6891a114
-  hostPath:
-    path: /tmp/scenario-zalando-16
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:05:14Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-22
-  resourceVersion: '3440'
-  uid: d7719699-7d8f-4398-b89f-3e9d805d3259
+  name: scenario-zalando-1799430585-21
+  resourceVersion: '11789'
+  uid: c4688597-2e48-4ff9-ab32-87e5fda30ac7
 spec:
   accessModes:
   - ReadWriteOnce
@@ -185,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: pgdata-orders-2
     namespace: scenario-zalando
-    resourceVersion: '3420'
-    uid: a3af934a-27b7-419f-b22d-1dbb700f298e
+    resourceVersion: '11773'
+    uid: bb9e9071-87cc-4b8d-bd40-17275f034e46
   hostPath:
-    path: /tmp/scenario-zalando-22
+    path: /tmp/scenario-zalando-1799430585-21
     type: ''
   nodeAffinity:
     required:
@@ -202,26 +112,114 @@ spec:
   storageClassName: scenario-zalando
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:05:18Z'
+  lastPhaseTransitionTime: '2027-01-08T17:49:49Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:44Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-zalando
+  name: scenario-zalando-1799430585-4
+  resourceVersion: '11765'
+  uid: 5e5375a7-7a9d-4d2a-92b9-fdd9ea6399a4
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: pgdata-orders-1
+    namespace: scenario-zalando
+    resourceVersion: '11748'
+    uid: 429e9fde-b77b-4938-b82a-a9f71141bdff
+  hostPath:
+    path: /tmp/scenario-zalando-1799430585-4
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:49:48Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:44Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-zalando
+  name: scenario-zalando-1799430585-6
+  resourceVersion: '11739'
+  uid: 21f20b6e-5622-49f9-a734-e815ce25f97c
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: pgdata-orders-0
+    namespace: scenario-zalando
+    resourceVersion: '11723'
+    uid: b15ca8ad-a529-42a7-b66a-032ec3f10b09
+  hostPath:
+    path: /tmp/scenario-zalando-1799430585-6
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:49:46Z'
   phase: Bound
 ---
 apiVersion: acid.zalan.do/v1
 kind: postgresql
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/enableLogicalBackup","/spec/logicalBackupRetention","/spec/logicalBackupSchedule"],"generation":1,"policy":"scenario-zalando","spec":{"enableLogicalBackup":true,"logicalBackupRetention":"7 days","logicalBackupSchedule":"0 2 * * *"}}'
-  creationTimestamp: '2027-01-08T14:05:07Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/enableLogicalBackup","/spec/logicalBackupRetention","/spec/logicalBackupSchedule"],"generation":1,"policy":"scenario-zalando","spec":{"enableLogicalBackup":true,"logicalBackupRetention":"7 days","logicalBackupSchedule":"0 5 * * *"}}'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '4845'
-  uid: 645bf020-db1f-4157-8fa7-cc8aeef15628
+  resourceVersion: '11832'
+  uid: ad67404b-0633-416a-b003-69490bb00891
 spec:
   databases:
     orders: app
   enableLogicalBackup: true
   logicalBackupRetention: 7 days
-  logicalBackupSchedule: 0 2 * * *
+  logicalBackupSchedule: 0 5 * * *
   numberOfInstances: 3
   postgresql:
     version: '15'
@@ -237,7 +235,7 @@ status:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  creationTimestamp: '2027-01-08T14:05:09Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -245,8 +243,8 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '4814'
-  uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
+  resourceVersion: '11802'
+  uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -393,12 +391,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T14:17:12Z'
+  creationTimestamp: '2027-01-08T17:50:06Z'
   generation: 1
   name: client
   namespace: scenario-zalando
-  resourceVersion: '5542'
-  uid: 91c7a641-c377-4a22-8901-64cf30e25e2f
+  resourceVersion: '11860'
+  uid: bac0c2a8-b6aa-479e-9643-0f00d1260efc
 spec:
   containers:
   - command:
@@ -406,7 +404,7 @@ spec:
     - /pods/writer.py
     - postgres
     - orders
-    - '941782500'
+    - '943060600'
     env:
     - name: PGUSER
       value: app
@@ -420,7 +418,9 @@ spec:
     image: postgres:e2e
     imagePullPolicy: IfNotPresent
     name: client
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: File
     volumeMounts:
@@ -454,27 +454,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:12Z'
+    lastTransitionTime: '2027-01-08T17:50:06Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:12Z'
+    lastTransitionTime: '2027-01-08T17:50:06Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -483,47 +483,49 @@ status:
     lastState: {}
     name: client
     ready: true
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:17:16Z'
+        startedAt: '2027-01-08T17:50:06Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.28
-  qosClass: BestEffort
-  startTime: '2027-01-08T14:17:12Z'
+  podIP: 10.244.0.76
+  qosClass: Burstable
+  startTime: '2027-01-08T17:50:06Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T14:20:37Z'
-  generateName: dump-1799418034-
+  creationTimestamp: '2027-01-08T17:50:25Z'
+  generateName: dump-1799430625-
   generation: 1
   labels:
     application: spilo-logical-backup
-    batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-    batch.kubernetes.io/job-name: dump-1799418034
+    batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+    batch.kubernetes.io/job-name: dump-1799430625
     cluster-name: orders
-    controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-    job-name: dump-1799418034
+    controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+    job-name: dump-1799430625
     team: shop
-  name: dump-1799418034-jblk8
+  name: dump-1799430625-hl7bv
   namespace: scenario-zalando
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: dump-1799418034
-    uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-  resourceVersion: '6097'
-  uid: bbfbdfb4-1955-4836-806c-a08b70f13ef9
+    name: dump-1799430625
+    uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+  resourceVersion: '11937'
+  uid: 27a47322-5c3d-4d6f-b513-1489aa681b32
 spec:
   affinity:
     podAffinity:
@@ -569,7 +571,7 @@ spec:
     - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
       value: spilo
     - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-      value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+      value: /ad67404b-0633-416a-b003-69490bb00891
     - name: LOGICAL_BACKUP_S3_REGION
       value: us-east-1
     - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -630,30 +632,30 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:47Z'
+    lastTransitionTime: '2027-01-08T17:50:30Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:37Z'
+    lastTransitionTime: '2027-01-08T17:50:25Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:45Z'
+    lastTransitionTime: '2027-01-08T17:50:29Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:45Z'
+    lastTransitionTime: '2027-01-08T17:50:29Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:37Z'
+    lastTransitionTime: '2027-01-08T17:50:25Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -674,23 +676,23 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:20:45Z'
+        finishedAt: '2027-01-08T17:50:28Z'
         reason: Completed
-        startedAt: '2027-01-08T14:20:38Z'
+        startedAt: '2027-01-08T17:50:26Z'
     volumeMounts: []
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.29
+  podIP: 10.244.0.77
   qosClass: Burstable
-  startTime: '2027-01-08T14:20:37Z'
+  startTime: '2027-01-08T17:50:25Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.18:5432/postgres","api_url":"http://10.244.0.18:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":88740936,"timeline":1}'
-  creationTimestamp: '2027-01-08T14:05:10Z'
+    status: '{"conn_url":"postgres://10.244.0.73:5432/postgres","api_url":"http://10.244.0.73:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":71557936,"timeline":1}'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generateName: orders-
   generation: 1
   labels:
@@ -709,9 +711,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
-  resourceVersion: '6346'
-  uid: 8bdf77ac-c32b-4aa7-b62e-1073d83ab907
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '11943'
+  uid: e83d1242-85b7-4853-afed-ccc0c5e48b2c
 spec:
   containers:
   - env:
@@ -823,27 +825,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:05:13Z'
+    lastTransitionTime: '2027-01-08T17:49:48Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:05:11Z'
+    lastTransitionTime: '2027-01-08T17:49:46Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:05:13Z'
+    lastTransitionTime: '2027-01-08T17:49:48Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:05:13Z'
+    lastTransitionTime: '2027-01-08T17:49:48Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:05:11Z'
+    lastTransitionTime: '2027-01-08T17:49:46Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -863,7 +865,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:05:12Z'
+        startedAt: '2027-01-08T17:49:47Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -872,16 +874,16 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.18
+  podIP: 10.244.0.73
   qosClass: Burstable
-  startTime: '2027-01-08T14:05:11Z'
+  startTime: '2027-01-08T17:49:46Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.25:5432/postgres","api_url":"http://10.244.0.25:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":88741104,"replay_lsn":88741104,"receive_lsn":88741104,"replication_state":"streaming","timeline":1}'
-  creationTimestamp: '2027-01-08T14:12:45Z'
+    status: '{"conn_url":"postgres://10.244.0.74:5432/postgres","api_url":"http://10.244.0.74:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":71557936,"replay_lsn":71557936,"receive_lsn":71557936,"replication_state":"streaming","timeline":1}'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   generateName: orders-
   generation: 1
   labels:
@@ -900,9 +902,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
-  resourceVersion: '6348'
-  uid: ae6c9f24-c9c4-4e1d-b753-3b9f091a7d54
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '11944'
+  uid: 4716183a-1ca5-4b2b-9714-e9edd4f9da51
 spec:
   containers:
   - env:
@@ -1014,27 +1016,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:34Z'
+    lastTransitionTime: '2027-01-08T17:49:49Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:32Z'
+    lastTransitionTime: '2027-01-08T17:49:48Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:34Z'
+    lastTransitionTime: '2027-01-08T17:49:49Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:34Z'
+    lastTransitionTime: '2027-01-08T17:49:49Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:32Z'
+    lastTransitionTime: '2027-01-08T17:49:48Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1054,7 +1056,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:13:33Z'
+        startedAt: '2027-01-08T17:49:48Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -1063,16 +1065,16 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.25
+  podIP: 10.244.0.74
   qosClass: Burstable
-  startTime: '2027-01-08T14:13:32Z'
+  startTime: '2027-01-08T17:49:48Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.26:5432/postgres","api_url":"http://10.244.0.26:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":88741104,"replay_lsn":88741104,"receive_lsn":88741104,"replication_state":"streaming","timeline":1}'
-  creationTimestamp: '2027-01-08T14:13:34Z'
+    status: '{"conn_url":"postgres://10.244.0.75:5432/postgres","api_url":"http://10.244.0.75:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":71557936,"replay_lsn":71557936,"receive_lsn":71557936,"replication_state":"streaming","timeline":1}'
+  creationTimestamp: '2027-01-08T17:49:49Z'
   generateName: orders-
   generation: 1
   labels:
@@ -1091,9 +1093,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
-  resourceVersion: '6347'
-  uid: 7519ad7b-2449-4ca2-95a9-3505286672cf
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '11942'
+  uid: 686ecbff-75b6-4139-826a-b81bc164b3be
 spec:
   containers:
   - env:
@@ -1205,27 +1207,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:36Z'
+    lastTransitionTime: '2027-01-08T17:49:51Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:34Z'
+    lastTransitionTime: '2027-01-08T17:49:49Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:36Z'
+    lastTransitionTime: '2027-01-08T17:49:51Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:36Z'
+    lastTransitionTime: '2027-01-08T17:49:51Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:13:34Z'
+    lastTransitionTime: '2027-01-08T17:49:49Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1245,7 +1247,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:13:36Z'
+        startedAt: '2027-01-08T17:49:50Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -1254,9 +1256,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.26
+  podIP: 10.244.0.75
   qosClass: Burstable
-  startTime: '2027-01-08T14:13:34Z'
+  startTime: '2027-01-08T17:49:49Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -1264,7 +1266,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:05:10Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1273,8 +1275,8 @@ metadata:
     team: shop
   name: pgdata-orders-0
   namespace: scenario-zalando
-  resourceVersion: '3375'
-  uid: f8ecb833-6947-43ac-b228-5bc3d7971a71
+  resourceVersion: '11734'
+  uid: b15ca8ad-a529-42a7-b66a-032ec3f10b09
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1283,7 +1285,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-12
+  volumeName: scenario-zalando-1799430585-6
 status:
   accessModes:
   - ReadWriteOnce
@@ -1297,7 +1299,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:05:14Z'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1306,8 +1308,8 @@ metadata:
     team: shop
   name: pgdata-orders-1
   namespace: scenario-zalando
-  resourceVersion: '3402'
-  uid: 0b3be7d3-5a67-431c-b0c3-8add6891a114
+  resourceVersion: '11759'
+  uid: 429e9fde-b77b-4938-b82a-a9f71141bdff
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1316,7 +1318,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-16
+  volumeName: scenario-zalando-1799430585-4
 status:
   accessModes:
   - ReadWriteOnce
@@ -1330,7 +1332,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:05:18Z'
+  creationTimestamp: '2027-01-08T17:49:49Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1339,8 +1341,8 @@ metadata:
     team: shop
   name: pgdata-orders-2
   namespace: scenario-zalando
-  resourceVersion: '3432'
-  uid: a3af934a-27b7-419f-b22d-1dbb700f298e
+  resourceVersion: '11783'
+  uid: bb9e9071-87cc-4b8d-bd40-17275f034e46
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1349,7 +1351,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-22
+  volumeName: scenario-zalando-1799430585-21
 status:
   accessModes:
   - ReadWriteOnce
@@ -1360,7 +1362,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:05:08Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1368,12 +1370,12 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '3337'
-  uid: 9a5fdf90-169a-4d37-9ffa-e7c87bcdc440
+  resourceVersion: '11699'
+  uid: b607ac85-9d8b-4e03-b0db-ae62b31e8d2e
 spec:
-  clusterIP: 10.96.0.226
+  clusterIP: 10.96.0.154
   clusterIPs:
-  - 10.96.0.226
+  - 10.96.0.154
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1395,7 +1397,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:05:08Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1403,12 +1405,12 @@ metadata:
     team: shop
   name: orders-repl
   namespace: scenario-zalando
-  resourceVersion: '3342'
-  uid: b84de15d-2f3a-4009-bd61-588cc9860a44
+  resourceVersion: '11704'
+  uid: ef0cd4bf-2b1b-42e1-a084-dc77efc353b2
 spec:
-  clusterIP: 10.96.0.224
+  clusterIP: 10.96.0.75
   clusterIPs:
-  - 10.96.0.224
+  - 10.96.0.75
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1430,7 +1432,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:05:09Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -1438,8 +1440,8 @@ metadata:
     team: shop
   name: postgres-orders-critical-op-pdb
   namespace: scenario-zalando
-  resourceVersion: '4593'
-  uid: 9c93d59a-8766-4b71-9874-ef59a105fc4d
+  resourceVersion: '11716'
+  uid: edee944d-dda2-46f3-96a0-81ac22ab1e66
 spec:
   maxUnavailable: 0
   selector:
@@ -1449,22 +1451,22 @@ spec:
       critical-operation: 'true'
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:05:09Z'
+  - lastTransitionTime: '2027-01-08T17:49:46Z'
     message: ''
     observedGeneration: 1
     reason: InsufficientPods
     status: 'False'
     type: DisruptionAllowed
-  currentHealthy: 2
-  desiredHealthy: 3
+  currentHealthy: 0
+  desiredHealthy: 0
   disruptionsAllowed: 0
-  expectedPods: 3
+  expectedPods: 0
   observedGeneration: 1
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:05:09Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -1472,8 +1474,8 @@ metadata:
     team: shop
   name: postgres-orders-pdb
   namespace: scenario-zalando
-  resourceVersion: '3477'
-  uid: b4a14c04-cc58-4963-90cb-32932ff38d98
+  resourceVersion: '11808'
+  uid: 20f593d3-23d8-42cc-be35-f4e348374ba2
 spec:
   minAvailable: 1
   selector:
@@ -1483,7 +1485,7 @@ spec:
       spilo-role: master
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:05:09Z'
+  - lastTransitionTime: '2027-01-08T17:49:46Z'
     message: ''
     observedGeneration: 1
     reason: InsufficientPods
@@ -1500,22 +1502,22 @@ kind: Job
 metadata:
   annotations:
     cronjob.kubernetes.io/instantiate: manual
-  creationTimestamp: '2027-01-08T14:20:37Z'
+  creationTimestamp: '2027-01-08T17:50:25Z'
   generation: 1
   labels:
     application: spilo-logical-backup
     cluster-name: orders
     team: shop
-  name: dump-1799418034
+  name: dump-1799430625
   namespace: scenario-zalando
   ownerReferences:
   - apiVersion: batch/v1
     controller: true
     kind: CronJob
     name: logical-backup-orders
-    uid: 915bd89d-ebd7-4131-9979-0fa38df251b3
-  resourceVersion: '6098'
-  uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
+    uid: 5c1a88b8-807a-4a70-b73f-6529d0ed4599
+  resourceVersion: '11938'
+  uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
 spec:
   backoffLimit: 6
   completionMode: NonIndexed
@@ -1525,17 +1527,17 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
+      batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
   suspend: false
   template:
     metadata:
       labels:
         application: spilo-logical-backup
-        batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-        batch.kubernetes.io/job-name: dump-1799418034
+        batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+        batch.kubernetes.io/job-name: dump-1799430625
         cluster-name: orders
-        controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-        job-name: dump-1799418034
+        controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+        job-name: dump-1799430625
         team: shop
       namespace: scenario-zalando
     spec:
@@ -1583,7 +1585,7 @@ spec:
         - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
           value: spilo
         - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-          value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+          value: /ad67404b-0633-416a-b003-69490bb00891
         - name: LOGICAL_BACKUP_S3_REGION
           value: us-east-1
         - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -1628,22 +1630,22 @@ spec:
       terminationGracePeriodSeconds: 300
   ttlSecondsAfterFinished: 86400
 status:
-  completionTime: '2027-01-08T14:20:47Z'
+  completionTime: '2027-01-08T17:50:31Z'
   conditions:
-  - lastProbeTime: '2027-01-08T14:20:47Z'
-    lastTransitionTime: '2027-01-08T14:20:47Z'
+  - lastProbeTime: '2027-01-08T17:50:31Z'
+    lastTransitionTime: '2027-01-08T17:50:31Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:20:48Z'
-    lastTransitionTime: '2027-01-08T14:20:48Z'
+  - lastProbeTime: '2027-01-08T17:50:31Z'
+    lastTransitionTime: '2027-01-08T17:50:31Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
   ready: 0
-  startTime: '2027-01-08T14:20:37Z'
+  startTime: '2027-01-08T17:50:25Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -1651,7 +1653,7 @@ status:
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  creationTimestamp: '2027-01-08T14:13:43Z'
+  creationTimestamp: '2027-01-08T17:49:55Z'
   generation: 1
   labels:
     application: spilo-logical-backup
@@ -1659,8 +1661,8 @@ metadata:
     team: shop
   name: logical-backup-orders
   namespace: scenario-zalando
-  resourceVersion: '6101'
-  uid: 915bd89d-ebd7-4131-9979-0fa38df251b3
+  resourceVersion: '11940'
+  uid: 5c1a88b8-807a-4a70-b73f-6529d0ed4599
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 3
@@ -1723,7 +1725,7 @@ spec:
             - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
               value: spilo
             - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-              value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+              value: /ad67404b-0633-416a-b003-69490bb00891
             - name: LOGICAL_BACKUP_S3_REGION
               value: us-east-1
             - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -1767,54 +1769,54 @@ spec:
           serviceAccountName: postgres-pod
           terminationGracePeriodSeconds: 300
       ttlSecondsAfterFinished: 86400
-  schedule: 0 2 * * *
+  schedule: 0 5 * * *
   successfulJobsHistoryLimit: 3
   suspend: false
 status:
-  lastSuccessfulTime: '2027-01-08T14:20:47Z'
+  lastSuccessfulTime: '2027-01-08T17:50:31Z'
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
     config: '{"ttl":30,"loop_wait":10,"retry_timeout":10,"maximum_lag_on_failover":33554432,"postgresql":{"use_pg_rewind":true,"use_slots":true,"parameters":{"wal_log_hints":"on"}},"failsafe_mode":false}'
-    initialize: '7728437669587079192'
-  creationTimestamp: '2027-01-08T14:05:15Z'
+    initialize: '7728495529181696025'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-config
   namespace: scenario-zalando
-  resourceVersion: '3471'
-  uid: 21f488a4-7704-4050-b9ad-e9f82117937d
+  resourceVersion: '11805'
+  uid: 00b9c2b5-6446-4d79-a6a1-37f2bad41288
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
-    acquireTime: '2027-01-08T14:05:30.172921+00:00'
+    acquireTime: '2027-01-08T17:49:51.674341+00:00'
     leader: orders-0
-    optime: '88740936'
-    renewTime: '2027-01-08T14:22:20.107118+00:00'
+    optime: '71557936'
+    renewTime: '2027-01-08T17:50:31.552124+00:00'
     retain_slots: '["orders_0", "orders_1", "orders_2"]'
-    slots: '{"orders_1":88740936,"orders_2":88740936,"orders_0":88740936}'
+    slots: '{"orders_1":71557936,"orders_2":71557936,"orders_0":71557936}'
     transitions: '0'
     ttl: '30'
-  creationTimestamp: '2027-01-08T14:05:30Z'
+  creationTimestamp: '2027-01-08T17:49:51Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-leader
   namespace: scenario-zalando
-  resourceVersion: '6345'
-  uid: 37c42997-d261-4f0f-b74a-5163d6ac2e97
+  resourceVersion: '11941'
+  uid: 111ec447-4c6c-4d32-af48-383b2fdf0e74
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:05:13Z'
-  creationTimestamp: '2027-01-08T14:05:08Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:49:48Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1823,18 +1825,18 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '3478'
-  uid: db3a1467-875a-4e2d-82f6-7ec57f371535
+  resourceVersion: '11809'
+  uid: 1b7a237f-ac02-45ae-8f7d-f93c0a45d3a7
 subsets:
 - addresses:
   - hostname: orders-0
-    ip: 10.244.0.18
+    ip: 10.244.0.73
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-0
       namespace: scenario-zalando
-      uid: 8bdf77ac-c32b-4aa7-b62e-1073d83ab907
+      uid: e83d1242-85b7-4853-afed-ccc0c5e48b2c
   ports:
   - name: postgresql
     port: 5432
@@ -1844,8 +1846,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:13:36Z'
-  creationTimestamp: '2027-01-08T14:05:08Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:49:51Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1854,24 +1856,24 @@ metadata:
     team: shop
   name: orders-repl
   namespace: scenario-zalando
-  resourceVersion: '4834'
-  uid: 6e4398af-0e11-481e-89e2-fedb01fa8835
+  resourceVersion: '11826'
+  uid: 4ddd75ea-f3d3-4e0a-8837-23aa8b4feeb9
 subsets:
 - addresses:
-  - ip: 10.244.0.25
+  - ip: 10.244.0.74
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-1
       namespace: scenario-zalando
-      uid: ae6c9f24-c9c4-4e1d-b753-3b9f091a7d54
-  - ip: 10.244.0.26
+      uid: 4716183a-1ca5-4b2b-9714-e9edd4f9da51
+  - ip: 10.244.0.75
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-2
       namespace: scenario-zalando
-      uid: 7519ad7b-2449-4ca2-95a9-3505286672cf
+      uid: 686ecbff-75b6-4139-826a-b81bc164b3be
   ports:
   - name: postgresql
     port: 5432

@@ -1,15 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  annotations:
-    x: y
-  creationTimestamp: '2027-01-08T14:04:10Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-zalando
   name: scenario-zalando
-  resourceVersion: '4633'
-  uid: 469b2241-6375-4de7-941a-45ffbb273fcc
+  resourceVersion: '11635'
+  uid: 8a155419-bb08-4c8b-83bb-84b658b5f0da
 spec:
   finalizers:
   - kubernetes
@@ -22,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T13:49:29Z'
+  creationTimestamp: '2027-01-08T17:07:39Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -30,36 +28,36 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '17261'
-  uid: 1d18b1dd-14d7-4f26-aae1-c68df2b90236
+  resourceVersion: '13160'
+  uid: 468ee8f5-723e-4935-b5e3-1868508728b7
 spec:
   taints:
   - effect: NoSchedule
     key: node.kubernetes.io/unschedulable
-    timeAdded: '2027-01-08T15:07:25Z'
+    timeAdded: '2027-01-08T17:53:06Z'
   unschedulable: true
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T15:08:18Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T15:08:18Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T15:08:18Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T15:08:18Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -68,12 +66,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T14:04:26Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   labels:
     scenario: scenario-zalando
   name: scenario-zalando
-  resourceVersion: '3199'
-  uid: fb1460b2-2886-4b66-894a-4bd4fbfdaea6
+  resourceVersion: '11637'
+  uid: 99f74277-3a5b-4137-bb72-95bd0840438d
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -84,14 +82,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:32Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-zalando
-  name: scenario-zalando-10
-  resourceVersion: '14524'
-  uid: 15d4059a-f49d-443b-8c05-6c5ead62f3b7
+  name: scenario-zalando-1799430585-0
+  resourceVersion: '12756'
+  uid: 2d343f50-49bd-42ff-8fe6-3267030c769e
 spec:
   accessModes:
   - ReadWriteOnce
@@ -100,12 +98,12 @@ spec:
   claimRef:
     apiVersion: v1
     kind: PersistentVolumeClaim
-    name: pgdata-orders-1
+    name: pgdata-orders-3
     namespace: scenario-zalando
-    resourceVersion: '14504'
-    uid: 37d12965-6f27-4caa-b9c1-46a956cbe314
+    resourceVersion: '12739'
+    uid: a93a4313-f7b7-4e64-8f29-77e1df25a56f
   hostPath:
-    path: /tmp/scenario-zalando-10
+    path: /tmp/scenario-zalando-1799430585-0
     type: ''
   nodeAffinity:
     required:
@@ -119,7 +117,7 @@ spec:
   storageClassName: scenario-zalando
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:57:01Z'
+  lastPhaseTransitionTime: '2027-01-08T17:52:13Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -128,190 +126,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:32Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-zalando
-  name: scenario-zalando-12
-  resourceVersion: '14125'
-  uid: fc73c37e-6f65-4da6-95c8-7f9fe2d55dbd
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: firebreak-inspect-pgdata-orders-0
-    namespace: scenario-zalando
-    resourceVersion: '14029'
-    uid: b921d39c-245f-4915-9ffd-c356b189dc58
-  hostPath:
-    path: /tmp/scenario-zalando-12
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:56:10Z'
-  phase: Released
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-16
-  resourceVersion: '14173'
-  uid: c0dc87d2-5777-413b-92ce-abaa6e1fcb8f
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: firebreak-inspect-pgdata-orders-1
-    namespace: scenario-zalando
-    resourceVersion: '14113'
-    uid: e49ef81e-f718-44a3-9706-70faa2761d36
-  hostPath:
-    path: /tmp/scenario-zalando-16
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:56:16Z'
-  phase: Released
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-21
-  resourceVersion: '14284'
-  uid: 232fdcae-1c96-48b8-8e4b-8561ea42df7c
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: firebreak-inspect-pgdata-orders-3
-    namespace: scenario-zalando
-    resourceVersion: '14216'
-    uid: 31323589-5ba5-4127-87e5-56d985be3ffa
-  hostPath:
-    path: /tmp/scenario-zalando-21
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:56:27Z'
-  phase: Released
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-22
-  resourceVersion: '14274'
-  uid: d7719699-7d8f-4398-b89f-3e9d805d3259
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: pgdata-orders-0
-    namespace: scenario-zalando
-    resourceVersion: '14269'
-    uid: 1096c630-906f-4e00-a762-26350f4cc258
-  hostPath:
-    path: /tmp/scenario-zalando-22
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:56:26Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:32Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-8
-  resourceVersion: '14555'
-  uid: 476820a4-372e-4da8-a825-13edcf8b8d14
+  name: scenario-zalando-1799430585-21
+  resourceVersion: '11789'
+  uid: c4688597-2e48-4ff9-ab32-87e5fda30ac7
 spec:
   accessModes:
   - ReadWriteOnce
@@ -322,10 +144,10 @@ spec:
     kind: PersistentVolumeClaim
     name: pgdata-orders-2
     namespace: scenario-zalando
-    resourceVersion: '14537'
-    uid: 791cdf44-53c4-4e2b-ba3c-f33910de2665
+    resourceVersion: '11773'
+    uid: bb9e9071-87cc-4b8d-bd40-17275f034e46
   hostPath:
-    path: /tmp/scenario-zalando-8
+    path: /tmp/scenario-zalando-1799430585-21
     type: ''
   nodeAffinity:
     required:
@@ -339,29 +161,123 @@ spec:
   storageClassName: scenario-zalando
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:57:04Z'
+  lastPhaseTransitionTime: '2027-01-08T17:49:49Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:44Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-zalando
+  name: scenario-zalando-1799430585-4
+  resourceVersion: '11765'
+  uid: 5e5375a7-7a9d-4d2a-92b9-fdd9ea6399a4
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: pgdata-orders-1
+    namespace: scenario-zalando
+    resourceVersion: '11748'
+    uid: 429e9fde-b77b-4938-b82a-a9f71141bdff
+  hostPath:
+    path: /tmp/scenario-zalando-1799430585-4
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:49:48Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:44Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-zalando
+  name: scenario-zalando-1799430585-6
+  resourceVersion: '11739'
+  uid: 21f20b6e-5622-49f9-a734-e815ce25f97c
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: pgdata-orders-0
+    namespace: scenario-zalando
+    resourceVersion: '11723'
+    uid: b15ca8ad-a529-42a7-b66a-032ec3f10b09
+  hostPath:
+    path: /tmp/scenario-zalando-1799430585-6
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:49:46Z'
   phase: Bound
 ---
 apiVersion: acid.zalan.do/v1
 kind: postgresql
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/enableLogicalBackup","/spec/logicalBackupRetention","/spec/logicalBackupSchedule"],"generation":1,"policy":"scenario-zalando","spec":{"enableLogicalBackup":true,"logicalBackupRetention":"7 days","logicalBackupSchedule":"0 2 * * *"}}'
-  creationTimestamp: '2027-01-08T14:56:32Z'
-  generation: 2
+    firebreak.dev/backup-injected: '{"added":["/spec/enableLogicalBackup","/spec/logicalBackupRetention","/spec/logicalBackupSchedule"],"generation":1,"policy":"scenario-zalando","spec":{"enableLogicalBackup":true,"logicalBackupRetention":"7 days","logicalBackupSchedule":"0 5 * * *"}}'
+  creationTimestamp: '2027-01-08T17:49:46Z'
+  generation: 5
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '14526'
-  uid: d441e615-05f1-4249-8c3e-f06adf53aeb4
+  resourceVersion: '13021'
+  uid: ad67404b-0633-416a-b003-69490bb00891
 spec:
   databases:
     orders: app
   enableLogicalBackup: true
   logicalBackupRetention: 7 days
-  logicalBackupSchedule: 0 2 * * *
+  logicalBackupSchedule: 0 5 * * *
   numberOfInstances: 3
   postgresql:
+    parameters:
+      work_mem: 8MB
     version: '15'
+  resources:
+    requests:
+      cpu: 110m
+      memory: 100Mi
   teamId: shop
   users:
     app: []
@@ -374,16 +290,16 @@ status:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  creationTimestamp: '2027-01-08T14:56:34Z'
-  generation: 2
+  creationTimestamp: '2027-01-08T17:49:46Z'
+  generation: 4
   labels:
     application: spilo
     cluster-name: orders
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '17154'
-  uid: afa667cd-0140-4c8b-9643-3a4069cc15b1
+  resourceVersion: '13186'
+  uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -447,7 +363,7 @@ spec:
         - name: KUBERNETES_LABELS
           value: '{"application":"spilo"}'
         - name: SPILO_CONFIGURATION
-          value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"failsafe_mode":false}}}'
+          value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"postgresql":{"parameters":{"work_mem":"8MB"}},"failsafe_mode":false}}}'
         - name: DCS_ENABLE_KUBERNETES_API
           value: 'true'
         - name: KUBERNETES_BOOTSTRAP_LABELS
@@ -469,7 +385,7 @@ spec:
             cpu: '1'
             memory: 500Mi
           requests:
-            cpu: 100m
+            cpu: 110m
             memory: 100Mi
         securityContext:
           allowPrivilegeEscalation: true
@@ -517,12 +433,11 @@ spec:
 status:
   availableReplicas: 2
   collisionCount: 0
-  currentReplicas: 3
   currentRevision: orders-54df94f49c
-  observedGeneration: 2
+  observedGeneration: 4
   readyReplicas: 2
   replicas: 3
-  updateRevision: orders-54df94f49c
+  updateRevision: orders-7598d99c54
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -530,12 +445,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T14:57:15Z'
+  creationTimestamp: '2027-01-08T17:50:06Z'
   generation: 1
   name: client
   namespace: scenario-zalando
-  resourceVersion: '14621'
-  uid: 4e569afe-4a7f-4899-ab0d-a57027c4fe22
+  resourceVersion: '11860'
+  uid: bac0c2a8-b6aa-479e-9643-0f00d1260efc
 spec:
   containers:
   - command:
@@ -543,7 +458,7 @@ spec:
     - /pods/writer.py
     - postgres
     - orders
-    - '942023400'
+    - '943060600'
     env:
     - name: PGUSER
       value: app
@@ -593,27 +508,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:15Z'
+    lastTransitionTime: '2027-01-08T17:50:06Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:15Z'
+    lastTransitionTime: '2027-01-08T17:50:06Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -629,42 +544,42 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:57:16Z'
+        startedAt: '2027-01-08T17:50:06Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.73
+  podIP: 10.244.0.76
   qosClass: Burstable
-  startTime: '2027-01-08T14:57:15Z'
+  startTime: '2027-01-08T17:50:06Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T14:20:37Z'
-  generateName: dump-1799418034-
+  creationTimestamp: '2027-01-08T17:50:25Z'
+  generateName: dump-1799430625-
   generation: 1
   labels:
     application: spilo-logical-backup
-    batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-    batch.kubernetes.io/job-name: dump-1799418034
+    batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+    batch.kubernetes.io/job-name: dump-1799430625
     cluster-name: orders
-    controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-    job-name: dump-1799418034
+    controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+    job-name: dump-1799430625
     team: shop
-  name: dump-1799418034-jblk8
+  name: dump-1799430625-hl7bv
   namespace: scenario-zalando
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: dump-1799418034
-    uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-  resourceVersion: '6097'
-  uid: bbfbdfb4-1955-4836-806c-a08b70f13ef9
+    name: dump-1799430625
+    uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+  resourceVersion: '11937'
+  uid: 27a47322-5c3d-4d6f-b513-1489aa681b32
 spec:
   affinity:
     podAffinity:
@@ -710,7 +625,7 @@ spec:
     - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
       value: spilo
     - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-      value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+      value: /ad67404b-0633-416a-b003-69490bb00891
     - name: LOGICAL_BACKUP_S3_REGION
       value: us-east-1
     - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -771,30 +686,30 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:47Z'
+    lastTransitionTime: '2027-01-08T17:50:30Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:37Z'
+    lastTransitionTime: '2027-01-08T17:50:25Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:45Z'
+    lastTransitionTime: '2027-01-08T17:50:29Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:45Z'
+    lastTransitionTime: '2027-01-08T17:50:29Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:37Z'
+    lastTransitionTime: '2027-01-08T17:50:25Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -815,400 +730,28 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:20:45Z'
+        finishedAt: '2027-01-08T17:50:28Z'
         reason: Completed
-        startedAt: '2027-01-08T14:20:38Z'
+        startedAt: '2027-01-08T17:50:26Z'
     volumeMounts: []
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.29
+  podIP: 10.244.0.77
   qosClass: Burstable
-  startTime: '2027-01-08T14:20:37Z'
+  startTime: '2027-01-08T17:50:25Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T14:46:23Z'
-  generateName: dump-1799419581-
-  generation: 1
-  labels:
-    application: spilo-logical-backup
-    batch.kubernetes.io/controller-uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-    batch.kubernetes.io/job-name: dump-1799419581
-    cluster-name: orders
-    controller-uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-    job-name: dump-1799419581
-    team: shop
-  name: dump-1799419581-x5z9m
-  namespace: scenario-zalando
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: dump-1799419581
-    uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-  resourceVersion: '11117'
-  uid: caa871b8-994a-4d83-8050-9b18e87f4268
-spec:
-  affinity:
-    podAffinity:
-      preferredDuringSchedulingIgnoredDuringExecution:
-      - podAffinityTerm:
-          labelSelector:
-            matchLabels:
-              application: spilo-logical-backup
-              cluster-name: orders
-              team: shop
-          topologyKey: kubernetes.io/hostname
-        weight: 1
-  containers:
-  - env:
-    - name: SCOPE
-      value: orders
-    - name: CLUSTER_NAME_LABEL
-      value: cluster-name
-    - name: POD_NAMESPACE
-      valueFrom:
-        fieldRef:
-          apiVersion: v1
-          fieldPath: metadata.namespace
-    - name: PG_VERSION
-      value: '15'
-    - name: PGPORT
-      value: '5432'
-    - name: PGUSER
-      value: postgres
-    - name: PGDATABASE
-      value: postgres
-    - name: PGSSLMODE
-      value: require
-    - name: PGPASSWORD
-      valueFrom:
-        secretKeyRef:
-          key: password
-          name: postgres.orders.credentials.postgresql.acid.zalan.do
-    - name: LOGICAL_BACKUP_PROVIDER
-      value: s3
-    - name: LOGICAL_BACKUP_S3_BUCKET
-      value: backups
-    - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
-      value: spilo
-    - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-      value: /645bf020-db1f-4157-8fa7-cc8aeef15628
-    - name: LOGICAL_BACKUP_S3_REGION
-      value: us-east-1
-    - name: LOGICAL_BACKUP_S3_ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: LOGICAL_BACKUP_S3_SSE
-      value: AES256
-    - name: LOGICAL_BACKUP_S3_RETENTION_TIME
-      value: 7 days
-    - name: AWS_ACCESS_KEY_ID
-      value: redacted
-    - name: AWS_SECRET_ACCESS_KEY
-      value: redacted
-    image: zalando/postgres-operator/logical-backup:v2.0.1
-    imagePullPolicy: IfNotPresent
-    name: logical-backup
-    ports:
-    - containerPort: 8008
-      protocol: TCP
-    - containerPort: 5432
-      protocol: TCP
-    - containerPort: 8080
-      protocol: TCP
-    resources:
-      limits:
-        cpu: '1'
-        memory: 500Mi
-      requests:
-        cpu: 100m
-        memory: 100Mi
-    securityContext:
-      allowPrivilegeEscalation: true
-      privileged: false
-      readOnlyRootFilesystem: false
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts: []
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext: {}
-  serviceAccount: postgres-pod
-  serviceAccountName: postgres-pod
-  terminationGracePeriodSeconds: 300
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes: []
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:46:41Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:46:23Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:46:40Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:46:40Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:46:23Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: zalando/postgres-operator/logical-backup:v2.0.1
-    lastState: {}
-    name: logical-backup
-    ready: false
-    resources:
-      limits:
-        cpu: '1'
-        memory: 500Mi
-      requests:
-        cpu: 100m
-        memory: 100Mi
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T14:46:39Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:46:26Z'
-    volumeMounts: []
-  hostIP: 10.244.0.1
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.47
-  qosClass: Burstable
-  startTime: '2027-01-08T14:46:23Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T14:59:49Z'
-  generateName: dump-1799420387-
-  generation: 1
-  labels:
-    application: spilo-logical-backup
-    batch.kubernetes.io/controller-uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
-    batch.kubernetes.io/job-name: dump-1799420387
-    cluster-name: orders
-    controller-uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
-    job-name: dump-1799420387
-    team: shop
-  name: dump-1799420387-b492k
-  namespace: scenario-zalando
-  ownerReferences:
-  - apiVersion: batch/v1
-    blockOwnerDeletion: true
-    controller: true
-    kind: Job
-    name: dump-1799420387
-    uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
-  resourceVersion: '15523'
-  uid: 63006c41-8e76-4c84-9e1c-526c9d09d958
-spec:
-  affinity:
-    podAffinity:
-      preferredDuringSchedulingIgnoredDuringExecution:
-      - podAffinityTerm:
-          labelSelector:
-            matchLabels:
-              application: spilo-logical-backup
-              cluster-name: orders
-              team: shop
-          topologyKey: kubernetes.io/hostname
-        weight: 1
-  containers:
-  - env:
-    - name: SCOPE
-      value: orders
-    - name: CLUSTER_NAME_LABEL
-      value: cluster-name
-    - name: POD_NAMESPACE
-      valueFrom:
-        fieldRef:
-          apiVersion: v1
-          fieldPath: metadata.namespace
-    - name: PG_VERSION
-      value: '15'
-    - name: PGPORT
-      value: '5432'
-    - name: PGUSER
-      value: postgres
-    - name: PGDATABASE
-      value: postgres
-    - name: PGSSLMODE
-      value: require
-    - name: PGPASSWORD
-      valueFrom:
-        secretKeyRef:
-          key: password
-          name: postgres.orders.credentials.postgresql.acid.zalan.do
-    - name: LOGICAL_BACKUP_PROVIDER
-      value: s3
-    - name: LOGICAL_BACKUP_S3_BUCKET
-      value: backups
-    - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
-      value: spilo
-    - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-      value: /d441e615-05f1-4249-8c3e-f06adf53aeb4
-    - name: LOGICAL_BACKUP_S3_REGION
-      value: us-east-1
-    - name: LOGICAL_BACKUP_S3_ENDPOINT
-      value: http://s3.s3.svc.cluster.local:8333
-    - name: LOGICAL_BACKUP_S3_SSE
-      value: AES256
-    - name: LOGICAL_BACKUP_S3_RETENTION_TIME
-      value: 7 days
-    - name: AWS_ACCESS_KEY_ID
-      value: redacted
-    - name: AWS_SECRET_ACCESS_KEY
-      value: redacted
-    image: zalando/postgres-operator/logical-backup:v2.0.1
-    imagePullPolicy: IfNotPresent
-    name: logical-backup
-    ports:
-    - containerPort: 8008
-      protocol: TCP
-    - containerPort: 5432
-      protocol: TCP
-    - containerPort: 8080
-      protocol: TCP
-    resources:
-      limits:
-        cpu: '1'
-        memory: 500Mi
-      requests:
-        cpu: 100m
-        memory: 100Mi
-    securityContext:
-      allowPrivilegeEscalation: true
-      privileged: false
-      readOnlyRootFilesystem: false
-    terminationMessagePath: /dev/termination-log
-    terminationMessagePolicy: File
-    volumeMounts: []
-  dnsPolicy: ClusterFirst
-  enableServiceLinks: true
-  nodeName: node-0
-  preemptionPolicy: PreemptLowerPriority
-  priority: 0
-  restartPolicy: Never
-  schedulerName: default-scheduler
-  securityContext: {}
-  serviceAccount: postgres-pod
-  serviceAccountName: postgres-pod
-  terminationGracePeriodSeconds: 300
-  tolerations:
-  - effect: NoExecute
-    key: node.kubernetes.io/not-ready
-    operator: Exists
-    tolerationSeconds: 300
-  - effect: NoExecute
-    key: node.kubernetes.io/unreachable
-    operator: Exists
-    tolerationSeconds: 300
-  volumes: []
-status:
-  conditions:
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T15:00:31Z'
-    observedGeneration: 1
-    status: 'False'
-    type: PodReadyToStartContainers
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:59:49Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'True'
-    type: Initialized
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T15:00:27Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: Ready
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T15:00:27Z'
-    observedGeneration: 1
-    reason: PodCompleted
-    status: 'False'
-    type: ContainersReady
-  - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:59:49Z'
-    observedGeneration: 1
-    status: 'True'
-    type: PodScheduled
-  containerStatuses:
-  - image: zalando/postgres-operator/logical-backup:v2.0.1
-    lastState: {}
-    name: logical-backup
-    ready: false
-    resources:
-      limits:
-        cpu: '1'
-        memory: 500Mi
-      requests:
-        cpu: 100m
-        memory: 100Mi
-    restartCount: 0
-    started: false
-    state:
-      terminated:
-        exitCode: 0
-        finishedAt: '2027-01-08T15:00:25Z'
-        reason: Completed
-        startedAt: '2027-01-08T14:59:52Z'
-    volumeMounts: []
-  hostIP: 10.244.0.1
-  observedGeneration: 1
-  phase: Succeeded
-  podIP: 10.244.0.75
-  qosClass: Burstable
-  startTime: '2027-01-08T14:59:49Z'
----
-apiVersion: v1
-kind: Pod
-metadata:
-  creationTimestamp: '2027-01-08T15:07:31Z'
+  creationTimestamp: '2027-01-08T17:53:07Z'
   generateName: orders-
   generation: 1
   labels:
     application: spilo
     apps.kubernetes.io/pod-index: '0'
     cluster-name: orders
-    controller-revision-hash: orders-54df94f49c
+    controller-revision-hash: orders-7598d99c54
     statefulset.kubernetes.io/pod-name: orders-0
     team: shop
   name: orders-0
@@ -1219,9 +762,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: afa667cd-0140-4c8b-9643-3a4069cc15b1
-  resourceVersion: '17153'
-  uid: 97a3dd76-2573-40aa-946d-23cba184fbb3
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '13185'
+  uid: 6b619f70-a63c-4dbc-9285-5dc8f6c936b5
 spec:
   containers:
   - env:
@@ -1266,7 +809,7 @@ spec:
     - name: KUBERNETES_LABELS
       value: '{"application":"spilo"}'
     - name: SPILO_CONFIGURATION
-      value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"failsafe_mode":false}}}'
+      value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"postgresql":{"parameters":{"work_mem":"8MB"}},"failsafe_mode":false}}}'
     - name: DCS_ENABLE_KUBERNETES_API
       value: 'true'
     - name: KUBERNETES_BOOTSTRAP_LABELS
@@ -1288,7 +831,7 @@ spec:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 100m
+        cpu: 110m
         memory: 100Mi
     securityContext:
       allowPrivilegeEscalation: true
@@ -1332,7 +875,7 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T15:07:31Z'
+    lastTransitionTime: '2027-01-08T17:53:07Z'
     message: '0/1 nodes are available: 1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.'
     observedGeneration: 1
     reason: Unschedulable
@@ -1345,16 +888,16 @@ apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.71:5432/postgres","api_url":"http://10.244.0.71:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":187002032,"replay_lsn":187002032,"receive_lsn":187002032,"replication_state":"streaming","timeline":8}'
-  creationTimestamp: '2027-01-08T14:57:01Z'
+    status: '{"conn_url":"postgres://10.244.0.79:5432/postgres","api_url":"http://10.244.0.79:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":100883936,"timeline":4}'
+  creationTimestamp: '2027-01-08T17:51:47Z'
   generateName: orders-
   generation: 1
   labels:
     application: spilo
     apps.kubernetes.io/pod-index: '1'
     cluster-name: orders
-    controller-revision-hash: orders-54df94f49c
-    spilo-role: replica
+    controller-revision-hash: orders-7598d99c54
+    spilo-role: master
     statefulset.kubernetes.io/pod-name: orders-1
     team: shop
   name: orders-1
@@ -1365,9 +908,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: afa667cd-0140-4c8b-9643-3a4069cc15b1
-  resourceVersion: '17278'
-  uid: b184717b-8801-4aa7-9d4a-48e4daa0a99a
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '13361'
+  uid: 40f4fafc-6aa8-47c1-a732-501f8678fba7
 spec:
   containers:
   - env:
@@ -1412,7 +955,7 @@ spec:
     - name: KUBERNETES_LABELS
       value: '{"application":"spilo"}'
     - name: SPILO_CONFIGURATION
-      value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"failsafe_mode":false}}}'
+      value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"postgresql":{"parameters":{"work_mem":"8MB"}},"failsafe_mode":false}}}'
     - name: DCS_ENABLE_KUBERNETES_API
       value: 'true'
     - name: KUBERNETES_BOOTSTRAP_LABELS
@@ -1434,7 +977,7 @@ spec:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 100m
+        cpu: 110m
         memory: 100Mi
     securityContext:
       allowPrivilegeEscalation: true
@@ -1479,27 +1022,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:04Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:02Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:04Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:04Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:02Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1513,13 +1056,13 @@ status:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 100m
+        cpu: 110m
         memory: 100Mi
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:57:03Z'
+        startedAt: '2027-01-08T17:51:47Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -1528,24 +1071,24 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.71
+  podIP: 10.244.0.79
   qosClass: Burstable
-  startTime: '2027-01-08T14:57:02Z'
+  startTime: '2027-01-08T17:51:47Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.72:5432/postgres","api_url":"http://10.244.0.72:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":187002032,"timeline":8}'
-  creationTimestamp: '2027-01-08T14:57:04Z'
+    status: '{"conn_url":"postgres://10.244.0.80:5432/postgres","api_url":"http://10.244.0.80:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":100883936,"replay_lsn":100883936,"receive_lsn":100883936,"replication_state":"streaming","timeline":4}'
+  creationTimestamp: '2027-01-08T17:51:52Z'
   generateName: orders-
   generation: 1
   labels:
     application: spilo
     apps.kubernetes.io/pod-index: '2'
     cluster-name: orders
-    controller-revision-hash: orders-54df94f49c
-    spilo-role: master
+    controller-revision-hash: orders-7598d99c54
+    spilo-role: replica
     statefulset.kubernetes.io/pod-name: orders-2
     team: shop
   name: orders-2
@@ -1556,9 +1099,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: afa667cd-0140-4c8b-9643-3a4069cc15b1
-  resourceVersion: '17279'
-  uid: 419a514d-fc8f-4c44-a0f9-d1c52617d6ea
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '13362'
+  uid: 7a2a80c4-7467-4142-add0-cbeeb077ba4c
 spec:
   containers:
   - env:
@@ -1603,7 +1146,7 @@ spec:
     - name: KUBERNETES_LABELS
       value: '{"application":"spilo"}'
     - name: SPILO_CONFIGURATION
-      value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"failsafe_mode":false}}}'
+      value: '{"postgresql":{},"bootstrap":{"initdb":[{"auth-host":"scram-sha-256"},{"auth-local":"trust"}],"dcs":{"postgresql":{"parameters":{"work_mem":"8MB"}},"failsafe_mode":false}}}'
     - name: DCS_ENABLE_KUBERNETES_API
       value: 'true'
     - name: KUBERNETES_BOOTSTRAP_LABELS
@@ -1625,7 +1168,7 @@ spec:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 100m
+        cpu: 110m
         memory: 100Mi
     securityContext:
       allowPrivilegeEscalation: true
@@ -1670,27 +1213,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:07Z'
+    lastTransitionTime: '2027-01-08T17:51:53Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:04Z'
+    lastTransitionTime: '2027-01-08T17:51:52Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:07Z'
+    lastTransitionTime: '2027-01-08T17:51:53Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:07Z'
+    lastTransitionTime: '2027-01-08T17:51:53Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:57:04Z'
+    lastTransitionTime: '2027-01-08T17:51:52Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1704,13 +1247,13 @@ status:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 100m
+        cpu: 110m
         memory: 100Mi
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:57:06Z'
+        startedAt: '2027-01-08T17:51:53Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -1719,29 +1262,27 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.72
+  podIP: 10.244.0.80
   qosClass: Burstable
-  startTime: '2027-01-08T14:57:04Z'
+  startTime: '2027-01-08T17:51:52Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
-    firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 645bf020-db1f-4157-8fa7-cc8aeef15628
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T14:56:26Z'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
     application: spilo
     cluster-name: orders
-    firebreak.dev/volume-created: '1799417073'
     team: shop
   name: pgdata-orders-0
   namespace: scenario-zalando
-  resourceVersion: '14281'
-  uid: 1096c630-906f-4e00-a762-26350f4cc258
+  resourceVersion: '11734'
+  uid: b15ca8ad-a529-42a7-b66a-032ec3f10b09
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1750,7 +1291,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-22
+  volumeName: scenario-zalando-1799430585-6
 status:
   accessModes:
   - ReadWriteOnce
@@ -1764,7 +1305,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:57:01Z'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1773,8 +1314,8 @@ metadata:
     team: shop
   name: pgdata-orders-1
   namespace: scenario-zalando
-  resourceVersion: '14518'
-  uid: 37d12965-6f27-4caa-b9c1-46a956cbe314
+  resourceVersion: '11759'
+  uid: 429e9fde-b77b-4938-b82a-a9f71141bdff
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1783,7 +1324,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-10
+  volumeName: scenario-zalando-1799430585-4
 status:
   accessModes:
   - ReadWriteOnce
@@ -1797,7 +1338,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:57:04Z'
+  creationTimestamp: '2027-01-08T17:49:49Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1806,8 +1347,8 @@ metadata:
     team: shop
   name: pgdata-orders-2
   namespace: scenario-zalando
-  resourceVersion: '14549'
-  uid: 791cdf44-53c4-4e2b-ba3c-f33910de2665
+  resourceVersion: '11783'
+  uid: bb9e9071-87cc-4b8d-bd40-17275f034e46
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1816,7 +1357,40 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-8
+  volumeName: scenario-zalando-1799430585-21
+status:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:52:13Z'
+  finalizers:
+  - kubernetes.io/pvc-protection
+  labels:
+    application: spilo
+    cluster-name: orders
+    team: shop
+  name: pgdata-orders-3
+  namespace: scenario-zalando
+  resourceVersion: '12750'
+  uid: a93a4313-f7b7-4e64-8f29-77e1df25a56f
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 1Gi
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+  volumeName: scenario-zalando-1799430585-0
 status:
   accessModes:
   - ReadWriteOnce
@@ -1827,7 +1401,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:56:32Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1835,12 +1409,12 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '14327'
-  uid: e2f27ff4-4aff-4610-9f4a-5c6904b25454
+  resourceVersion: '11699'
+  uid: b607ac85-9d8b-4e03-b0db-ae62b31e8d2e
 spec:
-  clusterIP: 10.96.0.227
+  clusterIP: 10.96.0.154
   clusterIPs:
-  - 10.96.0.227
+  - 10.96.0.154
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1862,7 +1436,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:56:32Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1870,12 +1444,12 @@ metadata:
     team: shop
   name: orders-repl
   namespace: scenario-zalando
-  resourceVersion: '14331'
-  uid: 491378e8-263e-4025-bdd9-8399ec77d235
+  resourceVersion: '11704'
+  uid: ef0cd4bf-2b1b-42e1-a084-dc77efc353b2
 spec:
-  clusterIP: 10.96.0.69
+  clusterIP: 10.96.0.75
   clusterIPs:
-  - 10.96.0.69
+  - 10.96.0.75
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1897,7 +1471,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:56:33Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -1905,8 +1479,8 @@ metadata:
     team: shop
   name: postgres-orders-critical-op-pdb
   namespace: scenario-zalando
-  resourceVersion: '14347'
-  uid: f01d93b5-bcfd-45a9-a157-7036aa69b414
+  resourceVersion: '11716'
+  uid: edee944d-dda2-46f3-96a0-81ac22ab1e66
 spec:
   maxUnavailable: 0
   selector:
@@ -1916,7 +1490,7 @@ spec:
       critical-operation: 'true'
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:56:34Z'
+  - lastTransitionTime: '2027-01-08T17:49:46Z'
     message: ''
     observedGeneration: 1
     reason: InsufficientPods
@@ -1931,7 +1505,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:56:33Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -1939,8 +1513,8 @@ metadata:
     team: shop
   name: postgres-orders-pdb
   namespace: scenario-zalando
-  resourceVersion: '16705'
-  uid: f1e2924a-3903-42fd-8d1e-329f68b38abb
+  resourceVersion: '12069'
+  uid: 20f593d3-23d8-42cc-be35-f4e348374ba2
 spec:
   minAvailable: 1
   selector:
@@ -1950,7 +1524,7 @@ spec:
       spilo-role: master
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:56:33Z'
+  - lastTransitionTime: '2027-01-08T17:49:46Z'
     message: ''
     observedGeneration: 1
     reason: InsufficientPods
@@ -1967,316 +1541,22 @@ kind: Job
 metadata:
   annotations:
     cronjob.kubernetes.io/instantiate: manual
-  creationTimestamp: '2027-01-08T14:20:37Z'
+  creationTimestamp: '2027-01-08T17:50:25Z'
   generation: 1
   labels:
     application: spilo-logical-backup
     cluster-name: orders
     team: shop
-  name: dump-1799418034
-  namespace: scenario-zalando
-  resourceVersion: '13779'
-  uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-spec:
-  backoffLimit: 6
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: false
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-  suspend: false
-  template:
-    metadata:
-      labels:
-        application: spilo-logical-backup
-        batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-        batch.kubernetes.io/job-name: dump-1799418034
-        cluster-name: orders
-        controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-        job-name: dump-1799418034
-        team: shop
-      namespace: scenario-zalando
-    spec:
-      affinity:
-        podAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchLabels:
-                  application: spilo-logical-backup
-                  cluster-name: orders
-                  team: shop
-              topologyKey: kubernetes.io/hostname
-            weight: 1
-      containers:
-      - env:
-        - name: SCOPE
-          value: orders
-        - name: CLUSTER_NAME_LABEL
-          value: cluster-name
-        - name: POD_NAMESPACE
-          valueFrom:
-            fieldRef:
-              apiVersion: v1
-              fieldPath: metadata.namespace
-        - name: PG_VERSION
-          value: '15'
-        - name: PGPORT
-          value: '5432'
-        - name: PGUSER
-          value: postgres
-        - name: PGDATABASE
-          value: postgres
-        - name: PGSSLMODE
-          value: require
-        - name: PGPASSWORD
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: postgres.orders.credentials.postgresql.acid.zalan.do
-        - name: LOGICAL_BACKUP_PROVIDER
-          value: s3
-        - name: LOGICAL_BACKUP_S3_BUCKET
-          value: backups
-        - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
-          value: spilo
-        - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-          value: /645bf020-db1f-4157-8fa7-cc8aeef15628
-        - name: LOGICAL_BACKUP_S3_REGION
-          value: us-east-1
-        - name: LOGICAL_BACKUP_S3_ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: LOGICAL_BACKUP_S3_SSE
-          value: AES256
-        - name: LOGICAL_BACKUP_S3_RETENTION_TIME
-          value: 7 days
-        - name: AWS_ACCESS_KEY_ID
-          value: redacted
-        - name: AWS_SECRET_ACCESS_KEY
-          value: redacted
-        image: zalando/postgres-operator/logical-backup:v2.0.1
-        imagePullPolicy: IfNotPresent
-        name: logical-backup
-        ports:
-        - containerPort: 8008
-          protocol: TCP
-        - containerPort: 5432
-          protocol: TCP
-        - containerPort: 8080
-          protocol: TCP
-        resources:
-          limits:
-            cpu: '1'
-            memory: 500Mi
-          requests:
-            cpu: 100m
-            memory: 100Mi
-        securityContext:
-          allowPrivilegeEscalation: true
-          privileged: false
-          readOnlyRootFilesystem: false
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-      dnsPolicy: ClusterFirst
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext: {}
-      serviceAccount: postgres-pod
-      serviceAccountName: postgres-pod
-      terminationGracePeriodSeconds: 300
-  ttlSecondsAfterFinished: 86400
-status:
-  completionTime: '2027-01-08T14:20:47Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:20:47Z'
-    lastTransitionTime: '2027-01-08T14:20:47Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:20:48Z'
-    lastTransitionTime: '2027-01-08T14:20:48Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:20:37Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  annotations:
-    cronjob.kubernetes.io/instantiate: manual
-  creationTimestamp: '2027-01-08T14:46:22Z'
-  generation: 1
-  labels:
-    application: spilo-logical-backup
-    cluster-name: orders
-    team: shop
-  name: dump-1799419581
-  namespace: scenario-zalando
-  resourceVersion: '13781'
-  uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-spec:
-  backoffLimit: 6
-  completionMode: NonIndexed
-  completions: 1
-  manualSelector: false
-  parallelism: 1
-  podReplacementPolicy: TerminatingOrFailed
-  selector:
-    matchLabels:
-      batch.kubernetes.io/controller-uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-  suspend: false
-  template:
-    metadata:
-      labels:
-        application: spilo-logical-backup
-        batch.kubernetes.io/controller-uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-        batch.kubernetes.io/job-name: dump-1799419581
-        cluster-name: orders
-        controller-uid: 16010931-b03c-4542-852f-09a4cdb7b30b
-        job-name: dump-1799419581
-        team: shop
-      namespace: scenario-zalando
-    spec:
-      affinity:
-        podAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchLabels:
-                  application: spilo-logical-backup
-                  cluster-name: orders
-                  team: shop
-              topologyKey: kubernetes.io/hostname
-            weight: 1
-      containers:
-      - env:
-        - name: SCOPE
-          value: orders
-        - name: CLUSTER_NAME_LABEL
-          value: cluster-name
-        - name: POD_NAMESPACE
-          valueFrom:
-            fieldRef:
-              apiVersion: v1
-              fieldPath: metadata.namespace
-        - name: PG_VERSION
-          value: '15'
-        - name: PGPORT
-          value: '5432'
-        - name: PGUSER
-          value: postgres
-        - name: PGDATABASE
-          value: postgres
-        - name: PGSSLMODE
-          value: require
-        - name: PGPASSWORD
-          valueFrom:
-            secretKeyRef:
-              key: password
-              name: postgres.orders.credentials.postgresql.acid.zalan.do
-        - name: LOGICAL_BACKUP_PROVIDER
-          value: s3
-        - name: LOGICAL_BACKUP_S3_BUCKET
-          value: backups
-        - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
-          value: spilo
-        - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-          value: /645bf020-db1f-4157-8fa7-cc8aeef15628
-        - name: LOGICAL_BACKUP_S3_REGION
-          value: us-east-1
-        - name: LOGICAL_BACKUP_S3_ENDPOINT
-          value: http://s3.s3.svc.cluster.local:8333
-        - name: LOGICAL_BACKUP_S3_SSE
-          value: AES256
-        - name: LOGICAL_BACKUP_S3_RETENTION_TIME
-          value: 7 days
-        - name: AWS_ACCESS_KEY_ID
-          value: redacted
-        - name: AWS_SECRET_ACCESS_KEY
-          value: redacted
-        image: zalando/postgres-operator/logical-backup:v2.0.1
-        imagePullPolicy: IfNotPresent
-        name: logical-backup
-        ports:
-        - containerPort: 8008
-          protocol: TCP
-        - containerPort: 5432
-          protocol: TCP
-        - containerPort: 8080
-          protocol: TCP
-        resources:
-          limits:
-            cpu: '1'
-            memory: 500Mi
-          requests:
-            cpu: 100m
-            memory: 100Mi
-        securityContext:
-          allowPrivilegeEscalation: true
-          privileged: false
-          readOnlyRootFilesystem: false
-        terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
-      dnsPolicy: ClusterFirst
-      restartPolicy: Never
-      schedulerName: default-scheduler
-      securityContext: {}
-      serviceAccount: postgres-pod
-      serviceAccountName: postgres-pod
-      terminationGracePeriodSeconds: 300
-  ttlSecondsAfterFinished: 86400
-status:
-  completionTime: '2027-01-08T14:46:42Z'
-  conditions:
-  - lastProbeTime: '2027-01-08T14:46:42Z'
-    lastTransitionTime: '2027-01-08T14:46:42Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:46:42Z'
-    lastTransitionTime: '2027-01-08T14:46:42Z'
-    message: Reached expected number of succeeded pods
-    reason: CompletionsReached
-    status: 'True'
-    type: Complete
-  ready: 0
-  startTime: '2027-01-08T14:46:22Z'
-  succeeded: 1
-  terminating: 0
-  uncountedTerminatedPods: {}
----
-apiVersion: batch/v1
-kind: Job
-metadata:
-  annotations:
-    cronjob.kubernetes.io/instantiate: manual
-  creationTimestamp: '2027-01-08T14:59:48Z'
-  generation: 1
-  labels:
-    application: spilo-logical-backup
-    cluster-name: orders
-    team: shop
-  name: dump-1799420387
+  name: dump-1799430625
   namespace: scenario-zalando
   ownerReferences:
   - apiVersion: batch/v1
     controller: true
     kind: CronJob
     name: logical-backup-orders
-    uid: e51e98b2-a799-4e89-9b2d-aac24eff19f7
-  resourceVersion: '15527'
-  uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
+    uid: 5c1a88b8-807a-4a70-b73f-6529d0ed4599
+  resourceVersion: '11938'
+  uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
 spec:
   backoffLimit: 6
   completionMode: NonIndexed
@@ -2286,17 +1566,17 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
+      batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
   suspend: false
   template:
     metadata:
       labels:
         application: spilo-logical-backup
-        batch.kubernetes.io/controller-uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
-        batch.kubernetes.io/job-name: dump-1799420387
+        batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+        batch.kubernetes.io/job-name: dump-1799430625
         cluster-name: orders
-        controller-uid: 5534f5a6-e3c4-40e5-93dc-9b98ed97413c
-        job-name: dump-1799420387
+        controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+        job-name: dump-1799430625
         team: shop
       namespace: scenario-zalando
     spec:
@@ -2344,7 +1624,7 @@ spec:
         - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
           value: spilo
         - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-          value: /d441e615-05f1-4249-8c3e-f06adf53aeb4
+          value: /ad67404b-0633-416a-b003-69490bb00891
         - name: LOGICAL_BACKUP_S3_REGION
           value: us-east-1
         - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -2389,22 +1669,22 @@ spec:
       terminationGracePeriodSeconds: 300
   ttlSecondsAfterFinished: 86400
 status:
-  completionTime: '2027-01-08T15:00:32Z'
+  completionTime: '2027-01-08T17:50:31Z'
   conditions:
-  - lastProbeTime: '2027-01-08T15:00:32Z'
-    lastTransitionTime: '2027-01-08T15:00:32Z'
+  - lastProbeTime: '2027-01-08T17:50:31Z'
+    lastTransitionTime: '2027-01-08T17:50:31Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T15:00:34Z'
-    lastTransitionTime: '2027-01-08T15:00:34Z'
+  - lastProbeTime: '2027-01-08T17:50:31Z'
+    lastTransitionTime: '2027-01-08T17:50:31Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
   ready: 0
-  startTime: '2027-01-08T14:59:48Z'
+  startTime: '2027-01-08T17:50:25Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -2412,7 +1692,7 @@ status:
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  creationTimestamp: '2027-01-08T14:56:48Z'
+  creationTimestamp: '2027-01-08T17:49:55Z'
   generation: 1
   labels:
     application: spilo-logical-backup
@@ -2420,8 +1700,8 @@ metadata:
     team: shop
   name: logical-backup-orders
   namespace: scenario-zalando
-  resourceVersion: '15530'
-  uid: e51e98b2-a799-4e89-9b2d-aac24eff19f7
+  resourceVersion: '11940'
+  uid: 5c1a88b8-807a-4a70-b73f-6529d0ed4599
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 3
@@ -2484,7 +1764,7 @@ spec:
             - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
               value: spilo
             - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-              value: /d441e615-05f1-4249-8c3e-f06adf53aeb4
+              value: /ad67404b-0633-416a-b003-69490bb00891
             - name: LOGICAL_BACKUP_S3_REGION
               value: us-east-1
             - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -2528,55 +1808,67 @@ spec:
           serviceAccountName: postgres-pod
           terminationGracePeriodSeconds: 300
       ttlSecondsAfterFinished: 86400
-  schedule: 0 2 * * *
+  schedule: 0 5 * * *
   successfulJobsHistoryLimit: 3
   suspend: false
 status:
-  lastSuccessfulTime: '2027-01-08T15:00:32Z'
+  lastSuccessfulTime: '2027-01-08T17:50:31Z'
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
     config: '{"ttl":30,"loop_wait":10,"retry_timeout":10,"maximum_lag_on_failover":33554432,"postgresql":{"use_pg_rewind":true,"use_slots":true,"parameters":{"wal_log_hints":"on","work_mem":"8MB"}},"failsafe_mode":false}'
-    history: '[[1,88887232,"no recovery target specified"],[2,89914024,"no recovery target specified"],[3,119185040,"no recovery target specified"],[4,119362112,"no recovery target specified"],[5,120034064,"no recovery target specified"],[6,120051112,"no recovery target specified","2027-01-08T14:56:47.144049+00:00","orders-0"],[7,185768256,"no recovery target specified","2027-01-08T15:04:54.764063+00:00","orders-2"]]'
-    initialize: '7728437669587079192'
-  creationTimestamp: '2027-01-08T14:56:42Z'
+    history: '[[1,71580008,"no recovery target specified","2027-01-08T17:50:46.240365+00:00","orders-1"],[2,71633464,"no recovery target specified","2027-01-08T17:51:03.004365+00:00","orders-0"],[3,71990712,"no recovery target specified","2027-01-08T17:51:56.956367+00:00","orders-1"]]'
+    initialize: '7728495529181696025'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-config
   namespace: scenario-zalando
-  resourceVersion: '16715'
-  uid: b50aa8d5-010f-47da-8da6-c05bb7e87c35
+  resourceVersion: '12328'
+  uid: 00b9c2b5-6446-4d79-a6a1-37f2bad41288
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  creationTimestamp: '2027-01-08T17:50:44Z'
+  labels:
+    application: spilo
+    cluster-name: orders
+  name: orders-failover
+  namespace: scenario-zalando
+  resourceVersion: '12316'
+  uid: fddd8519-79fb-4301-a7c6-b92c91f57868
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
-    acquireTime: '2027-01-08T15:04:53.482228+00:00'
-    leader: orders-2
-    optime: '187002032'
-    renewTime: '2027-01-08T15:08:26.732973+00:00'
-    retain_slots: '["orders_0", "orders_1", "orders_2"]'
-    slots: '{"orders_0":186900824,"orders_1":187002032,"orders_2":187002032}'
-    transitions: '1'
+    acquireTime: '2027-01-08T17:51:56.711554+00:00'
+    leader: orders-1
+    optime: '100883936'
+    renewTime: '2027-01-08T17:53:48.105382+00:00'
+    retain_slots: '["orders_0", "orders_1", "orders_2", "orders_3"]'
+    slots: '{"orders_2":100883936,"orders_0":100813240,"orders_3":100691520,"orders_1":100883936}'
+    transitions: '3'
     ttl: '30'
-  creationTimestamp: '2027-01-08T14:56:46Z'
+  creationTimestamp: '2027-01-08T17:49:51Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-leader
   namespace: scenario-zalando
-  resourceVersion: '17277'
-  uid: 65b630a6-29d0-44e8-8e89-02f6adab23b8
+  resourceVersion: '13360'
+  uid: 111ec447-4c6c-4d32-af48-383b2fdf0e74
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:57:07Z'
-  creationTimestamp: '2027-01-08T14:56:32Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:51:47Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -2585,18 +1877,18 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '16702'
-  uid: 2d408cd8-c7a6-42da-b602-756ae69992bd
+  resourceVersion: '12318'
+  uid: 1b7a237f-ac02-45ae-8f7d-f93c0a45d3a7
 subsets:
 - addresses:
-  - hostname: orders-2
-    ip: 10.244.0.72
+  - hostname: orders-1
+    ip: 10.244.0.79
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-2
+      name: orders-1
       namespace: scenario-zalando
-      uid: 419a514d-fc8f-4c44-a0f9-d1c52617d6ea
+      uid: 40f4fafc-6aa8-47c1-a732-501f8678fba7
   ports:
   - name: postgresql
     port: 5432
@@ -2605,7 +1897,7 @@ subsets:
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T14:56:33Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -2614,17 +1906,17 @@ metadata:
     team: shop
   name: orders-repl
   namespace: scenario-zalando
-  resourceVersion: '17107'
-  uid: d85a0ebc-aba6-4bd4-aa66-e4693054de58
+  resourceVersion: '13165'
+  uid: 4ddd75ea-f3d3-4e0a-8837-23aa8b4feeb9
 subsets:
 - addresses:
-  - ip: 10.244.0.71
+  - ip: 10.244.0.80
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-1
+      name: orders-2
       namespace: scenario-zalando
-      uid: b184717b-8801-4aa7-9d4a-48e4daa0a99a
+      uid: 7a2a80c4-7467-4142-add0-cbeeb077ba4c
   ports:
   - name: postgresql
     port: 5432

@@ -1,15 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  annotations:
-    x: y
-  creationTimestamp: '2027-01-08T14:04:10Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-zalando
   name: scenario-zalando
-  resourceVersion: '4633'
-  uid: 469b2241-6375-4de7-941a-45ffbb273fcc
+  resourceVersion: '11635'
+  uid: 8a155419-bb08-4c8b-83bb-84b658b5f0da
 spec:
   finalizers:
   - kubernetes
@@ -22,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T13:49:29Z'
+  creationTimestamp: '2027-01-08T17:07:39Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -30,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '9132'
-  uid: 1d18b1dd-14d7-4f26-aae1-c68df2b90236
+  resourceVersion: '12099'
+  uid: 468ee8f5-723e-4935-b5e3-1868508728b7
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T14:37:09Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T14:37:09Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T14:37:09Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T14:37:09Z'
-    lastTransitionTime: '2027-01-08T13:49:29Z'
+  - lastHeartbeatTime: '2027-01-08T17:48:51Z'
+    lastTransitionTime: '2027-01-08T17:07:39Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -63,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T14:04:26Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   labels:
     scenario: scenario-zalando
   name: scenario-zalando
-  resourceVersion: '3199'
-  uid: fb1460b2-2886-4b66-894a-4bd4fbfdaea6
+  resourceVersion: '11637'
+  uid: 99f74277-3a5b-4137-bb72-95bd0840438d
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -79,102 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:32Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-zalando
-  name: scenario-zalando-12
-  resourceVersion: '3381'
-  uid: fc73c37e-6f65-4da6-95c8-7f9fe2d55dbd
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: pgdata-orders-0
-    namespace: scenario-zalando
-    resourceVersion: '3363'
-    uid: f8ecb833-6947-43ac-b228-5bc3d7971a71
-  hostPath:
-    path: /tmp/scenario-zalando-12
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:05:10Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-16
-  resourceVersion: '3407'
-  uid: c0dc87d2-5777-413b-92ce-abaa6e1fcb8f
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: pgdata-orders-1
-    namespace: scenario-zalando
-    resourceVersion: '3392'
-    uid: 0b3be7d3-5a67-431c-b0c3-8add6891a114
-  hostPath:
-    path: /tmp/scenario-zalando-16
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-zalando
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T14:05:14Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-zalando
-  name: scenario-zalando-21
-  resourceVersion: '8791'
-  uid: 232fdcae-1c96-48b8-8e4b-8561ea42df7c
+  name: scenario-zalando-1799430585-0
+  resourceVersion: '12756'
+  uid: 2d343f50-49bd-42ff-8fe6-3267030c769e
 spec:
   accessModes:
   - ReadWriteOnce
@@ -185,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: pgdata-orders-3
     namespace: scenario-zalando
-    resourceVersion: '8771'
-    uid: 6adefac1-248d-4d0c-9eaf-03906aeaa28a
+    resourceVersion: '12739'
+    uid: a93a4313-f7b7-4e64-8f29-77e1df25a56f
   hostPath:
-    path: /tmp/scenario-zalando-21
+    path: /tmp/scenario-zalando-1799430585-0
     type: ''
   nodeAffinity:
     required:
@@ -202,7 +112,7 @@ spec:
   storageClassName: scenario-zalando
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:35:03Z'
+  lastPhaseTransitionTime: '2027-01-08T17:52:13Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -211,14 +121,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:04:33Z'
+  creationTimestamp: '2027-01-08T17:49:44Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-zalando
-  name: scenario-zalando-22
-  resourceVersion: '3440'
-  uid: d7719699-7d8f-4398-b89f-3e9d805d3259
+  name: scenario-zalando-1799430585-21
+  resourceVersion: '11789'
+  uid: c4688597-2e48-4ff9-ab32-87e5fda30ac7
 spec:
   accessModes:
   - ReadWriteOnce
@@ -229,10 +139,10 @@ spec:
     kind: PersistentVolumeClaim
     name: pgdata-orders-2
     namespace: scenario-zalando
-    resourceVersion: '3420'
-    uid: a3af934a-27b7-419f-b22d-1dbb700f298e
+    resourceVersion: '11773'
+    uid: bb9e9071-87cc-4b8d-bd40-17275f034e46
   hostPath:
-    path: /tmp/scenario-zalando-22
+    path: /tmp/scenario-zalando-1799430585-21
     type: ''
   nodeAffinity:
     required:
@@ -246,26 +156,114 @@ spec:
   storageClassName: scenario-zalando
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T14:05:18Z'
+  lastPhaseTransitionTime: '2027-01-08T17:49:49Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:44Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-zalando
+  name: scenario-zalando-1799430585-4
+  resourceVersion: '11765'
+  uid: 5e5375a7-7a9d-4d2a-92b9-fdd9ea6399a4
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: pgdata-orders-1
+    namespace: scenario-zalando
+    resourceVersion: '11748'
+    uid: 429e9fde-b77b-4938-b82a-a9f71141bdff
+  hostPath:
+    path: /tmp/scenario-zalando-1799430585-4
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:49:48Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T17:49:44Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-zalando
+  name: scenario-zalando-1799430585-6
+  resourceVersion: '11739'
+  uid: 21f20b6e-5622-49f9-a734-e815ce25f97c
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: pgdata-orders-0
+    namespace: scenario-zalando
+    resourceVersion: '11723'
+    uid: b15ca8ad-a529-42a7-b66a-032ec3f10b09
+  hostPath:
+    path: /tmp/scenario-zalando-1799430585-6
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-zalando
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T17:49:46Z'
   phase: Bound
 ---
 apiVersion: acid.zalan.do/v1
 kind: postgresql
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/enableLogicalBackup","/spec/logicalBackupRetention","/spec/logicalBackupSchedule"],"generation":1,"policy":"scenario-zalando","spec":{"enableLogicalBackup":true,"logicalBackupRetention":"7 days","logicalBackupSchedule":"0 2 * * *"}}'
-  creationTimestamp: '2027-01-08T14:05:07Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/enableLogicalBackup","/spec/logicalBackupRetention","/spec/logicalBackupSchedule"],"generation":1,"policy":"scenario-zalando","spec":{"enableLogicalBackup":true,"logicalBackupRetention":"7 days","logicalBackupSchedule":"0 5 * * *"}}'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 5
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '9172'
-  uid: 645bf020-db1f-4157-8fa7-cc8aeef15628
+  resourceVersion: '13021'
+  uid: ad67404b-0633-416a-b003-69490bb00891
 spec:
   databases:
     orders: app
   enableLogicalBackup: true
   logicalBackupRetention: 7 days
-  logicalBackupSchedule: 0 2 * * *
+  logicalBackupSchedule: 0 5 * * *
   numberOfInstances: 3
   postgresql:
     parameters:
@@ -273,7 +271,7 @@ spec:
     version: '15'
   resources:
     requests:
-      cpu: 20m
+      cpu: 110m
       memory: 100Mi
   teamId: shop
   users:
@@ -287,7 +285,7 @@ status:
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  creationTimestamp: '2027-01-08T14:05:09Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 4
   labels:
     application: spilo
@@ -295,8 +293,8 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '9184'
-  uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
+  resourceVersion: '13042'
+  uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -382,7 +380,7 @@ spec:
             cpu: '1'
             memory: 500Mi
           requests:
-            cpu: 20m
+            cpu: 110m
             memory: 100Mi
         securityContext:
           allowPrivilegeEscalation: true
@@ -434,7 +432,7 @@ status:
   observedGeneration: 4
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-6b4f48f84
+  updateRevision: orders-7598d99c54
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -442,12 +440,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T14:17:12Z'
+  creationTimestamp: '2027-01-08T17:50:06Z'
   generation: 1
   name: client
   namespace: scenario-zalando
-  resourceVersion: '5542'
-  uid: 91c7a641-c377-4a22-8901-64cf30e25e2f
+  resourceVersion: '11860'
+  uid: bac0c2a8-b6aa-479e-9643-0f00d1260efc
 spec:
   containers:
   - command:
@@ -455,7 +453,7 @@ spec:
     - /pods/writer.py
     - postgres
     - orders
-    - '941782500'
+    - '943060600'
     env:
     - name: PGUSER
       value: app
@@ -469,7 +467,9 @@ spec:
     image: postgres:e2e
     imagePullPolicy: IfNotPresent
     name: client
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     terminationMessagePath: /dev/termination-log
     terminationMessagePolicy: File
     volumeMounts:
@@ -503,27 +503,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:12Z'
+    lastTransitionTime: '2027-01-08T17:50:06Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:17Z'
+    lastTransitionTime: '2027-01-08T17:50:07Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:17:12Z'
+    lastTransitionTime: '2027-01-08T17:50:06Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -532,47 +532,49 @@ status:
     lastState: {}
     name: client
     ready: true
-    resources: {}
+    resources:
+      requests:
+        cpu: 50m
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:17:16Z'
+        startedAt: '2027-01-08T17:50:06Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.28
-  qosClass: BestEffort
-  startTime: '2027-01-08T14:17:12Z'
+  podIP: 10.244.0.76
+  qosClass: Burstable
+  startTime: '2027-01-08T17:50:06Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  creationTimestamp: '2027-01-08T14:20:37Z'
-  generateName: dump-1799418034-
+  creationTimestamp: '2027-01-08T17:50:25Z'
+  generateName: dump-1799430625-
   generation: 1
   labels:
     application: spilo-logical-backup
-    batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-    batch.kubernetes.io/job-name: dump-1799418034
+    batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+    batch.kubernetes.io/job-name: dump-1799430625
     cluster-name: orders
-    controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-    job-name: dump-1799418034
+    controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+    job-name: dump-1799430625
     team: shop
-  name: dump-1799418034-jblk8
+  name: dump-1799430625-hl7bv
   namespace: scenario-zalando
   ownerReferences:
   - apiVersion: batch/v1
     blockOwnerDeletion: true
     controller: true
     kind: Job
-    name: dump-1799418034
-    uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-  resourceVersion: '6097'
-  uid: bbfbdfb4-1955-4836-806c-a08b70f13ef9
+    name: dump-1799430625
+    uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+  resourceVersion: '11937'
+  uid: 27a47322-5c3d-4d6f-b513-1489aa681b32
 spec:
   affinity:
     podAffinity:
@@ -618,7 +620,7 @@ spec:
     - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
       value: spilo
     - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-      value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+      value: /ad67404b-0633-416a-b003-69490bb00891
     - name: LOGICAL_BACKUP_S3_REGION
       value: us-east-1
     - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -679,30 +681,30 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:47Z'
+    lastTransitionTime: '2027-01-08T17:50:30Z'
     observedGeneration: 1
     status: 'False'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:37Z'
+    lastTransitionTime: '2027-01-08T17:50:25Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:45Z'
+    lastTransitionTime: '2027-01-08T17:50:29Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:45Z'
+    lastTransitionTime: '2027-01-08T17:50:29Z'
     observedGeneration: 1
     reason: PodCompleted
     status: 'False'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:20:37Z'
+    lastTransitionTime: '2027-01-08T17:50:25Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -723,31 +725,31 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T14:20:45Z'
+        finishedAt: '2027-01-08T17:50:28Z'
         reason: Completed
-        startedAt: '2027-01-08T14:20:38Z'
+        startedAt: '2027-01-08T17:50:26Z'
     volumeMounts: []
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Succeeded
-  podIP: 10.244.0.29
+  podIP: 10.244.0.77
   qosClass: Burstable
-  startTime: '2027-01-08T14:20:37Z'
+  startTime: '2027-01-08T17:50:25Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.37:5432/postgres","api_url":"http://10.244.0.37:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":118084608,"timeline":3}'
-  creationTimestamp: '2027-01-08T14:33:01Z'
+    status: '{"conn_url":"postgres://10.244.0.81:5432/postgres","api_url":"http://10.244.0.81:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":100779552,"replay_lsn":100779552,"receive_lsn":100779552,"timeline":4}'
+  creationTimestamp: '2027-01-08T17:52:00Z'
   generateName: orders-
   generation: 1
   labels:
     application: spilo
     apps.kubernetes.io/pod-index: '0'
     cluster-name: orders
-    controller-revision-hash: orders-6b4f48f84
-    spilo-role: master
+    controller-revision-hash: orders-7598d99c54
+    spilo-role: replica
     statefulset.kubernetes.io/pod-name: orders-0
     team: shop
   name: orders-0
@@ -758,9 +760,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
-  resourceVersion: '9518'
-  uid: 6feb7a65-3d26-4944-92c5-b15c0fdeebd7
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '13110'
+  uid: c354854e-a206-4e01-9316-d58a2728b49c
 spec:
   containers:
   - env:
@@ -827,7 +829,7 @@ spec:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 20m
+        cpu: 110m
         memory: 100Mi
     securityContext:
       allowPrivilegeEscalation: true
@@ -872,27 +874,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:05Z'
+    lastTransitionTime: '2027-01-08T17:52:02Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:01Z'
+    lastTransitionTime: '2027-01-08T17:52:01Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:05Z'
+    lastTransitionTime: '2027-01-08T17:52:02Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:05Z'
+    lastTransitionTime: '2027-01-08T17:52:02Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:01Z'
+    lastTransitionTime: '2027-01-08T17:52:01Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -906,13 +908,13 @@ status:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 20m
+        cpu: 110m
         memory: 100Mi
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:33:04Z'
+        startedAt: '2027-01-08T17:52:02Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -921,24 +923,24 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.37
+  podIP: 10.244.0.81
   qosClass: Burstable
-  startTime: '2027-01-08T14:33:01Z'
+  startTime: '2027-01-08T17:52:01Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.39:5432/postgres","api_url":"http://10.244.0.39:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":118048200,"replay_lsn":118048200,"receive_lsn":118048200,"timeline":3}'
-  creationTimestamp: '2027-01-08T14:33:38Z'
+    status: '{"conn_url":"postgres://10.244.0.79:5432/postgres","api_url":"http://10.244.0.79:8008/patroni","state":"running","role":"primary","version":"4.1.0","xlog_location":100781064,"timeline":4}'
+  creationTimestamp: '2027-01-08T17:51:47Z'
   generateName: orders-
   generation: 1
   labels:
     application: spilo
     apps.kubernetes.io/pod-index: '1'
     cluster-name: orders
-    controller-revision-hash: orders-6b4f48f84
-    spilo-role: replica
+    controller-revision-hash: orders-7598d99c54
+    spilo-role: master
     statefulset.kubernetes.io/pod-name: orders-1
     team: shop
   name: orders-1
@@ -949,9 +951,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
-  resourceVersion: '9471'
-  uid: a3ade06f-6ca5-4a84-829b-e4292ac548ff
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '13109'
+  uid: 40f4fafc-6aa8-47c1-a732-501f8678fba7
 spec:
   containers:
   - env:
@@ -1018,7 +1020,7 @@ spec:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 20m
+        cpu: 110m
         memory: 100Mi
     securityContext:
       allowPrivilegeEscalation: true
@@ -1063,27 +1065,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:41Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:39Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:41Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:41Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:39Z'
+    lastTransitionTime: '2027-01-08T17:51:47Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1097,13 +1099,13 @@ status:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 20m
+        cpu: 110m
         memory: 100Mi
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:33:41Z'
+        startedAt: '2027-01-08T17:51:47Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -1112,23 +1114,23 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.39
+  podIP: 10.244.0.79
   qosClass: Burstable
-  startTime: '2027-01-08T14:33:39Z'
+  startTime: '2027-01-08T17:51:47Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    status: '{"conn_url":"postgres://10.244.0.38:5432/postgres","api_url":"http://10.244.0.38:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":118048200,"replay_lsn":118048200,"receive_lsn":118048200,"timeline":3}'
-  creationTimestamp: '2027-01-08T14:33:20Z'
+    status: '{"conn_url":"postgres://10.244.0.80:5432/postgres","api_url":"http://10.244.0.80:8008/patroni","state":"running","role":"replica","version":"4.1.0","xlog_location":100779552,"replay_lsn":100779552,"receive_lsn":100779552,"timeline":4}'
+  creationTimestamp: '2027-01-08T17:51:52Z'
   generateName: orders-
   generation: 1
   labels:
     application: spilo
     apps.kubernetes.io/pod-index: '2'
     cluster-name: orders
-    controller-revision-hash: orders-6b4f48f84
+    controller-revision-hash: orders-7598d99c54
     spilo-role: replica
     statefulset.kubernetes.io/pod-name: orders-2
     team: shop
@@ -1140,9 +1142,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders
-    uid: 031f20e7-05cd-4438-99d4-0691eaef4c06
-  resourceVersion: '9472'
-  uid: a496524a-153e-4da0-ae9d-54ba75d32e52
+    uid: 9343cf60-5715-4ee6-aa42-7addf3b6465b
+  resourceVersion: '13108'
+  uid: 7a2a80c4-7467-4142-add0-cbeeb077ba4c
 spec:
   containers:
   - env:
@@ -1209,7 +1211,7 @@ spec:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 20m
+        cpu: 110m
         memory: 100Mi
     securityContext:
       allowPrivilegeEscalation: true
@@ -1254,27 +1256,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:24Z'
+    lastTransitionTime: '2027-01-08T17:51:53Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:20Z'
+    lastTransitionTime: '2027-01-08T17:51:52Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:24Z'
+    lastTransitionTime: '2027-01-08T17:51:53Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:24Z'
+    lastTransitionTime: '2027-01-08T17:51:53Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T14:33:20Z'
+    lastTransitionTime: '2027-01-08T17:51:52Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1288,13 +1290,13 @@ status:
         cpu: '1'
         memory: 500Mi
       requests:
-        cpu: 20m
+        cpu: 110m
         memory: 100Mi
     restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T14:33:23Z'
+        startedAt: '2027-01-08T17:51:53Z'
     volumeMounts:
     - mountPath: /home/postgres/pgdata
       name: pgdata
@@ -1303,9 +1305,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.38
+  podIP: 10.244.0.80
   qosClass: Burstable
-  startTime: '2027-01-08T14:33:20Z'
+  startTime: '2027-01-08T17:51:52Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -1313,7 +1315,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:05:10Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1322,8 +1324,8 @@ metadata:
     team: shop
   name: pgdata-orders-0
   namespace: scenario-zalando
-  resourceVersion: '3375'
-  uid: f8ecb833-6947-43ac-b228-5bc3d7971a71
+  resourceVersion: '11734'
+  uid: b15ca8ad-a529-42a7-b66a-032ec3f10b09
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1332,7 +1334,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-12
+  volumeName: scenario-zalando-1799430585-6
 status:
   accessModes:
   - ReadWriteOnce
@@ -1346,7 +1348,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:05:14Z'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1355,8 +1357,8 @@ metadata:
     team: shop
   name: pgdata-orders-1
   namespace: scenario-zalando
-  resourceVersion: '3402'
-  uid: 0b3be7d3-5a67-431c-b0c3-8add6891a114
+  resourceVersion: '11759'
+  uid: 429e9fde-b77b-4938-b82a-a9f71141bdff
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1365,7 +1367,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-16
+  volumeName: scenario-zalando-1799430585-4
 status:
   accessModes:
   - ReadWriteOnce
@@ -1379,7 +1381,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:05:18Z'
+  creationTimestamp: '2027-01-08T17:49:49Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1388,8 +1390,8 @@ metadata:
     team: shop
   name: pgdata-orders-2
   namespace: scenario-zalando
-  resourceVersion: '3432'
-  uid: a3af934a-27b7-419f-b22d-1dbb700f298e
+  resourceVersion: '11783'
+  uid: bb9e9071-87cc-4b8d-bd40-17275f034e46
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1398,7 +1400,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-22
+  volumeName: scenario-zalando-1799430585-21
 status:
   accessModes:
   - ReadWriteOnce
@@ -1412,7 +1414,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T14:35:03Z'
+  creationTimestamp: '2027-01-08T17:52:13Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1421,8 +1423,8 @@ metadata:
     team: shop
   name: pgdata-orders-3
   namespace: scenario-zalando
-  resourceVersion: '8784'
-  uid: 6adefac1-248d-4d0c-9eaf-03906aeaa28a
+  resourceVersion: '12750'
+  uid: a93a4313-f7b7-4e64-8f29-77e1df25a56f
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1431,7 +1433,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-zalando
   volumeMode: Filesystem
-  volumeName: scenario-zalando-21
+  volumeName: scenario-zalando-1799430585-0
 status:
   accessModes:
   - ReadWriteOnce
@@ -1442,7 +1444,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:05:08Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1450,12 +1452,12 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '3337'
-  uid: 9a5fdf90-169a-4d37-9ffa-e7c87bcdc440
+  resourceVersion: '11699'
+  uid: b607ac85-9d8b-4e03-b0db-ae62b31e8d2e
 spec:
-  clusterIP: 10.96.0.226
+  clusterIP: 10.96.0.154
   clusterIPs:
-  - 10.96.0.226
+  - 10.96.0.154
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1477,7 +1479,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T14:05:08Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1485,12 +1487,12 @@ metadata:
     team: shop
   name: orders-repl
   namespace: scenario-zalando
-  resourceVersion: '3342'
-  uid: b84de15d-2f3a-4009-bd61-588cc9860a44
+  resourceVersion: '11704'
+  uid: ef0cd4bf-2b1b-42e1-a084-dc77efc353b2
 spec:
-  clusterIP: 10.96.0.224
+  clusterIP: 10.96.0.75
   clusterIPs:
-  - 10.96.0.224
+  - 10.96.0.75
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1512,7 +1514,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:05:09Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -1520,8 +1522,8 @@ metadata:
     team: shop
   name: postgres-orders-critical-op-pdb
   namespace: scenario-zalando
-  resourceVersion: '4593'
-  uid: 9c93d59a-8766-4b71-9874-ef59a105fc4d
+  resourceVersion: '11716'
+  uid: edee944d-dda2-46f3-96a0-81ac22ab1e66
 spec:
   maxUnavailable: 0
   selector:
@@ -1531,22 +1533,22 @@ spec:
       critical-operation: 'true'
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:05:09Z'
+  - lastTransitionTime: '2027-01-08T17:49:46Z'
     message: ''
     observedGeneration: 1
     reason: InsufficientPods
     status: 'False'
     type: DisruptionAllowed
-  currentHealthy: 2
-  desiredHealthy: 3
+  currentHealthy: 0
+  desiredHealthy: 0
   disruptionsAllowed: 0
-  expectedPods: 3
+  expectedPods: 0
   observedGeneration: 1
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T14:05:09Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   generation: 1
   labels:
     application: spilo
@@ -1554,8 +1556,8 @@ metadata:
     team: shop
   name: postgres-orders-pdb
   namespace: scenario-zalando
-  resourceVersion: '3477'
-  uid: b4a14c04-cc58-4963-90cb-32932ff38d98
+  resourceVersion: '12069'
+  uid: 20f593d3-23d8-42cc-be35-f4e348374ba2
 spec:
   minAvailable: 1
   selector:
@@ -1565,7 +1567,7 @@ spec:
       spilo-role: master
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T14:05:09Z'
+  - lastTransitionTime: '2027-01-08T17:49:46Z'
     message: ''
     observedGeneration: 1
     reason: InsufficientPods
@@ -1582,22 +1584,22 @@ kind: Job
 metadata:
   annotations:
     cronjob.kubernetes.io/instantiate: manual
-  creationTimestamp: '2027-01-08T14:20:37Z'
+  creationTimestamp: '2027-01-08T17:50:25Z'
   generation: 1
   labels:
     application: spilo-logical-backup
     cluster-name: orders
     team: shop
-  name: dump-1799418034
+  name: dump-1799430625
   namespace: scenario-zalando
   ownerReferences:
   - apiVersion: batch/v1
     controller: true
     kind: CronJob
     name: logical-backup-orders
-    uid: 915bd89d-ebd7-4131-9979-0fa38df251b3
-  resourceVersion: '6098'
-  uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
+    uid: 5c1a88b8-807a-4a70-b73f-6529d0ed4599
+  resourceVersion: '11938'
+  uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
 spec:
   backoffLimit: 6
   completionMode: NonIndexed
@@ -1607,17 +1609,17 @@ spec:
   podReplacementPolicy: TerminatingOrFailed
   selector:
     matchLabels:
-      batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
+      batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
   suspend: false
   template:
     metadata:
       labels:
         application: spilo-logical-backup
-        batch.kubernetes.io/controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-        batch.kubernetes.io/job-name: dump-1799418034
+        batch.kubernetes.io/controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+        batch.kubernetes.io/job-name: dump-1799430625
         cluster-name: orders
-        controller-uid: 38c70b2c-d6fc-4cd2-88b6-ec0506afef50
-        job-name: dump-1799418034
+        controller-uid: 4b56be5e-46da-4638-b229-ad03fe7a8698
+        job-name: dump-1799430625
         team: shop
       namespace: scenario-zalando
     spec:
@@ -1665,7 +1667,7 @@ spec:
         - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
           value: spilo
         - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-          value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+          value: /ad67404b-0633-416a-b003-69490bb00891
         - name: LOGICAL_BACKUP_S3_REGION
           value: us-east-1
         - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -1710,22 +1712,22 @@ spec:
       terminationGracePeriodSeconds: 300
   ttlSecondsAfterFinished: 86400
 status:
-  completionTime: '2027-01-08T14:20:47Z'
+  completionTime: '2027-01-08T17:50:31Z'
   conditions:
-  - lastProbeTime: '2027-01-08T14:20:47Z'
-    lastTransitionTime: '2027-01-08T14:20:47Z'
+  - lastProbeTime: '2027-01-08T17:50:31Z'
+    lastTransitionTime: '2027-01-08T17:50:31Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: SuccessCriteriaMet
-  - lastProbeTime: '2027-01-08T14:20:48Z'
-    lastTransitionTime: '2027-01-08T14:20:48Z'
+  - lastProbeTime: '2027-01-08T17:50:31Z'
+    lastTransitionTime: '2027-01-08T17:50:31Z'
     message: Reached expected number of succeeded pods
     reason: CompletionsReached
     status: 'True'
     type: Complete
   ready: 0
-  startTime: '2027-01-08T14:20:37Z'
+  startTime: '2027-01-08T17:50:25Z'
   succeeded: 1
   terminating: 0
   uncountedTerminatedPods: {}
@@ -1733,7 +1735,7 @@ status:
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  creationTimestamp: '2027-01-08T14:13:43Z'
+  creationTimestamp: '2027-01-08T17:49:55Z'
   generation: 1
   labels:
     application: spilo-logical-backup
@@ -1741,8 +1743,8 @@ metadata:
     team: shop
   name: logical-backup-orders
   namespace: scenario-zalando
-  resourceVersion: '6101'
-  uid: 915bd89d-ebd7-4131-9979-0fa38df251b3
+  resourceVersion: '11940'
+  uid: 5c1a88b8-807a-4a70-b73f-6529d0ed4599
 spec:
   concurrencyPolicy: Forbid
   failedJobsHistoryLimit: 3
@@ -1805,7 +1807,7 @@ spec:
             - name: LOGICAL_BACKUP_S3_BUCKET_PREFIX
               value: spilo
             - name: LOGICAL_BACKUP_S3_BUCKET_SCOPE_SUFFIX
-              value: /645bf020-db1f-4157-8fa7-cc8aeef15628
+              value: /ad67404b-0633-416a-b003-69490bb00891
             - name: LOGICAL_BACKUP_S3_REGION
               value: us-east-1
             - name: LOGICAL_BACKUP_S3_ENDPOINT
@@ -1849,67 +1851,67 @@ spec:
           serviceAccountName: postgres-pod
           terminationGracePeriodSeconds: 300
       ttlSecondsAfterFinished: 86400
-  schedule: 0 2 * * *
+  schedule: 0 5 * * *
   successfulJobsHistoryLimit: 3
   suspend: false
 status:
-  lastSuccessfulTime: '2027-01-08T14:20:47Z'
+  lastSuccessfulTime: '2027-01-08T17:50:31Z'
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
     config: '{"ttl":30,"loop_wait":10,"retry_timeout":10,"maximum_lag_on_failover":33554432,"postgresql":{"use_pg_rewind":true,"use_slots":true,"parameters":{"wal_log_hints":"on","work_mem":"8MB"}},"failsafe_mode":false}'
-    history: '[[1,88887232,"no recovery target specified","2027-01-08T14:24:16.363990+00:00","orders-1"],[2,89914024,"no recovery target specified","2027-01-08T14:33:33.780007+00:00","orders-0"]]'
-    initialize: '7728437669587079192'
-  creationTimestamp: '2027-01-08T14:05:15Z'
+    history: '[[1,71580008,"no recovery target specified","2027-01-08T17:50:46.240365+00:00","orders-1"],[2,71633464,"no recovery target specified","2027-01-08T17:51:03.004365+00:00","orders-0"],[3,71990712,"no recovery target specified","2027-01-08T17:51:56.956367+00:00","orders-1"]]'
+    initialize: '7728495529181696025'
+  creationTimestamp: '2027-01-08T17:49:48Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-config
   namespace: scenario-zalando
-  resourceVersion: '8491'
-  uid: 21f488a4-7704-4050-b9ad-e9f82117937d
+  resourceVersion: '12328'
+  uid: 00b9c2b5-6446-4d79-a6a1-37f2bad41288
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T14:24:13Z'
+  creationTimestamp: '2027-01-08T17:50:44Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-failover
   namespace: scenario-zalando
-  resourceVersion: '8461'
-  uid: 39d7e9ff-2c04-4c0e-93f2-72b78fc6132b
+  resourceVersion: '12316'
+  uid: fddd8519-79fb-4301-a7c6-b92c91f57868
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
   annotations:
-    acquireTime: '2027-01-08T14:33:31.715890+00:00'
-    leader: orders-0
-    optime: '118084608'
-    renewTime: '2027-01-08T14:39:36.612071+00:00'
+    acquireTime: '2027-01-08T17:51:56.711554+00:00'
+    leader: orders-1
+    optime: '100781064'
+    renewTime: '2027-01-08T17:52:48.105694+00:00'
     retain_slots: '["orders_0", "orders_1", "orders_2", "orders_3"]'
-    slots: '{"orders_2":118048200,"orders_1":118048200,"orders_3":117834264,"orders_0":118084608}'
-    transitions: '2'
+    slots: '{"orders_2":100779552,"orders_0":100779552,"orders_3":100691520,"orders_1":100781064}'
+    transitions: '3'
     ttl: '30'
-  creationTimestamp: '2027-01-08T14:05:30Z'
+  creationTimestamp: '2027-01-08T17:49:51Z'
   labels:
     application: spilo
     cluster-name: orders
   name: orders-leader
   namespace: scenario-zalando
-  resourceVersion: '9516'
-  uid: 37c42997-d261-4f0f-b74a-5163d6ac2e97
+  resourceVersion: '13107'
+  uid: 111ec447-4c6c-4d32-af48-383b2fdf0e74
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T14:33:05Z'
-  creationTimestamp: '2027-01-08T14:05:08Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T17:51:47Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1918,18 +1920,18 @@ metadata:
     team: shop
   name: orders
   namespace: scenario-zalando
-  resourceVersion: '8468'
-  uid: db3a1467-875a-4e2d-82f6-7ec57f371535
+  resourceVersion: '12318'
+  uid: 1b7a237f-ac02-45ae-8f7d-f93c0a45d3a7
 subsets:
 - addresses:
-  - hostname: orders-0
-    ip: 10.244.0.37
+  - hostname: orders-1
+    ip: 10.244.0.79
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-0
+      name: orders-1
       namespace: scenario-zalando
-      uid: 6feb7a65-3d26-4944-92c5-b15c0fdeebd7
+      uid: 40f4fafc-6aa8-47c1-a732-501f8678fba7
   ports:
   - name: postgresql
     port: 5432
@@ -1938,7 +1940,7 @@ subsets:
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T14:05:08Z'
+  creationTimestamp: '2027-01-08T17:49:46Z'
   labels:
     application: spilo
     cluster-name: orders
@@ -1947,24 +1949,24 @@ metadata:
     team: shop
   name: orders-repl
   namespace: scenario-zalando
-  resourceVersion: '9142'
-  uid: 6e4398af-0e11-481e-89e2-fedb01fa8835
+  resourceVersion: '13003'
+  uid: 4ddd75ea-f3d3-4e0a-8837-23aa8b4feeb9
 subsets:
 - addresses:
-  - ip: 10.244.0.38
+  - ip: 10.244.0.80
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-2
       namespace: scenario-zalando
-      uid: a496524a-153e-4da0-ae9d-54ba75d32e52
-  - ip: 10.244.0.39
+      uid: 7a2a80c4-7467-4142-add0-cbeeb077ba4c
+  - ip: 10.244.0.81
     nodeName: node-0
     targetRef:
       kind: Pod
-      name: orders-1
+      name: orders-0
       namespace: scenario-zalando
-      uid: a3ade06f-6ca5-4a84-829b-e4292ac548ff
+      uid: c354854e-a206-4e01-9316-d58a2728b49c
   ports:
   - name: postgresql
     port: 5432
