@@ -224,7 +224,8 @@ class Stage:
 
     def backups(self) -> Object:
         listing = self.cluster.firebreak("backups", f"--namespace={self.namespace}", "--format=json")
-        return dict(next(found for found in json.loads(listing.stdout)["databases"] if found["name"] == NAME))
+        name = self.system.report()["name"]
+        return dict(next(found for found in json.loads(listing.stdout)["databases"] if found["name"] == name))
 
     @contextmanager
     def overridden(self) -> Iterator[None]:
