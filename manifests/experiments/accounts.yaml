@@ -88,3 +88,28 @@ metadata: {name: pg-eu-region-drill, namespace: databases}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: pg-eu-region-drill}
 subjects:
   - {kind: ServiceAccount, name: pg-eu-region-drill, namespace: databases}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: pg-eu-rbac-drill, namespace: databases}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: pg-eu-rbac-drill}
+rules:
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources: [clusterrolebindings]
+    resourceNames: [cnpg-manager-rolebinding]
+    verbs: [get, patch]
+  # Kubernetes lets only those change a binding who have its permissions, or may bind its role.
+  - apiGroups: [rbac.authorization.k8s.io]
+    resources: [clusterroles]
+    resourceNames: [cnpg-manager]
+    verbs: [bind]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: pg-eu-rbac-drill}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: pg-eu-rbac-drill}
+subjects:
+  - {kind: ServiceAccount, name: pg-eu-rbac-drill, namespace: databases}

@@ -118,6 +118,18 @@ spec:
 ---
 apiVersion: firebreak.dev/v1alpha1
 kind: Exemption
+metadata: {name: drill-operator}
+spec:
+  reason: revoke the operator's permissions to test that its databases keep serving
+  approvedBy: security-lead
+  policies: [experiments]
+  permits: [ActionDenied]
+  objects: {namespaces: [databases], names: ["c33-operator-rbac-revoked*"]}
+  from: 2026-11-21T00:00:00Z
+  until: 2026-12-19T00:00:00Z
+---
+apiVersion: firebreak.dev/v1alpha1
+kind: Exemption
 metadata: {name: drill-time}
 spec:
   reason: skew a replica's clock

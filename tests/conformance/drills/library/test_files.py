@@ -26,8 +26,10 @@ pytestmark = pytest.mark.tools(CHAOS_MESH, CLOUDNATIVE_PG, S3)
 NOT_RUN = yaml.safe_load((REPOSITORY / "tests/data/experiments/not-run.yaml").read_text())
 # test_regions.py runs these.
 REGION_DRILLS = {"C31", "C32"}
+# test_operator_rbac.py runs this.
+OPERATOR_RBAC = "C33"
 FILES = (REPOSITORY / "manifests/experiments").glob("[a-z][0-9][0-9]-*.yaml")
-KEYS = sorted({file.name[:3].upper() for file in FILES} - REGION_DRILLS)
+KEYS = sorted({file.name[:3].upper() for file in FILES} - REGION_DRILLS - {OPERATOR_RBAC})
 STACKS: dict[str, type[Stack]] = {"M": MySQL, "R04": MySQL, "P": Galera, "R05": Plain, "X05": Plain}
 # What shows, on the node, a fault that the client does not notice.
 SIGNS = {

@@ -9,7 +9,7 @@ use super::library::{COMPONENTS, Entry};
 const INTRO: &str = "\
 # The library of experiments
 
-`manifests/experiments` has 71 faults for three databases and six [restore drills](#restore-drills), one per file. Each fault states the hypothesis,
+`manifests/experiments` has 72 faults for three databases and six [restore drills](#restore-drills), one per file. Each fault states the hypothesis,
 the target, the conditions that must hold meanwhile, and the recovery deadline. Nothing starts by itself: no file has a schedule, and all are suspended.
 
 ## Aim one at your database

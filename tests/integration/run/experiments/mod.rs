@@ -30,7 +30,7 @@ use crate::support::world::World;
 use library::{COMPONENTS, Entry, entries, faults};
 
 /// Number of scenarios for each ID prefix.
-const SCENARIOS: [(char, usize); 5] = [('P', 22), ('C', 32), ('M', 12), ('X', 5), ('R', 6)];
+const SCENARIOS: [(char, usize); 5] = [('P', 22), ('C', 33), ('M', 12), ('X', 5), ('R', 6)];
 
 /// Directory of the cluster fixtures.
 const FIXTURES: &str = "tests/data/experiments";
