@@ -234,7 +234,8 @@ def test_failover_experiment(stage: Stage, system: System, results: Results) -> 
         stage.wait_for_writes()
 
     status = stage.run_status(run)
-    assert outcome(status) == "Passed (Recovered)", status["message"]
+    is_unproven = before.leaders and Limit.NO_WRITE_PROBE in system.limits
+    assert outcome(status) == f"Passed ({'WritesNotMeasured' if is_unproven else 'Recovered'})", status["message"]
     after = stage.settle()
     assert {name for name, uid in uids.items() if system.uids().get(name) != uid} == {victim}
     stage.assert_stored(stage.acknowledged(since), after.members)
