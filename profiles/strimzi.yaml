@@ -15,7 +15,7 @@ spec:
     - owner: StrimziPodSet
     - {owner: StatefulSet, matchLabels: {strimzi.io/kind: Kafka}}
   groupBy: [strimzi.io/cluster]
-  resource: {group: core.strimzi.io, kind: StrimziPodSet, plural: strimzipodsets}
+  resource: {group: kafka.strimzi.io, kind: Kafka, plural: kafkas}
   related:
     - {group: kafka.strimzi.io, kind: Kafka, plural: kafkas}
     - {group: core.strimzi.io, kind: StrimziPodSet, plural: strimzipodsets}
@@ -86,6 +86,7 @@ spec:
           safeWay: keep the controllers as they are, and scale a pool that has only brokers
           reason: QuorumLost
   assumptions:
+    - text: the replicas on a Ready broker are in sync, which only the brokers know
     - text: no topic without a KafkaTopic has fewer replicas or a higher min.insync.replicas than the defaults in its Kafka resource
       when: size(variables.kafkas) > 0
     - text: every topic has three replicas, of which two must be in sync, because its Kafka resource was not found

@@ -5,6 +5,8 @@
 # operator  name of a built-in operator
 # profiles  names of shipped profiles
 # engines   engines whose workloads have neither an operator nor a shipped profile
+# failedUndelete
+#           whether it did not come back by the steps of `undelete`, so that nothing promises that
 # ran, notRun
 #           Markdown for the manual
 - name: CloudNativePG
@@ -12,49 +14,63 @@
   level: Real
   version: 1.30.0, and 0.14.0 of the Barman Cloud plugin
   ran: >-
-    Every step of the operators' scenario but the failover experiment. Failovers with a probe of their own, a node upgrade, the fixes of `risks` for size, spread and budgets,
+    Every step of the operators' scenario. A node upgrade, the fixes of `risks` for size, spread and budgets,
     restore and region drills, denied deletions, updates that stop the writes, the repair of a full volume and of a broken archive, and restores to a time.
   notRun: >-
-    A passed run with the default probe. Broken replication without the readiness probe `streaming`. Volume snapshots, CSI volumes, tablespaces, a major upgrade, the suite steps
+    Broken replication without the readiness probe `streaming`. Volume snapshots, CSI volumes, tablespaces, a major upgrade that succeeds, the suite steps
     `restore` and `primary-shutdown`, traffic through the Pooler of a new database, and the backup that `undelete` starts without a schedule. With the plugin, tables and new databases.
 - name: Crunchy Postgres
   operator: Crunchy
   level: Real
   version: 6.0.3
   ran: >-
-    Members, primary and health through a kill, an ordinary update, and backup defaults. Restore drills, `undelete`, restores to a time, the protection of its keys, and
-    the verdict on a restore that is out of reach.
+    Every step of the operators' scenario. Restore drills, restores to a time, the protection of its keys, and the verdict on a restore that is out of reach.
   notRun: >-
-    A switchover, a rollout, a scale, broken replication, a drain and runs. Default probes, repositories on a volume, and a restore to a time before an `undelete`.
+    Repositories on a volume, and a restore to a time before an `undelete`. The default probe ran only for a user with a schema of its own name.
 - name: mariadb-operator
   operator: mariadb-operator
   level: Real
   version: 26.6.0
   ran: >-
-    With replication: members, primary and health through a switchover, a kill and broken replication, backup defaults, updates, the forced change to Galera, and runs with the default probe.
-    With Galera: members and health through a failover. `undelete`.
+    Every step of the operators' scenario, with replication and with Galera. The forced change from one to the other.
   notRun: >-
-    The scenario's rollout, scale and drain, and all its steps with Galera. MaxScale and restore drills. On a busy machine, a run reported 34.7 s of downtime where the client saw 31.1 s.
+    MaxScale and restore drills. Galera came back after `undelete` only with shorter timeouts for the operator's recovery, and a restart of the operator.
 - name: Zalando's postgres-operator
   operator: Zalando
   level: StandIn
   version: 2.0.1
   standIn: Debian's PostgreSQL and Patroni in place of Spilo
   ran: >-
-    Members, primary and health through a switchover, a kill, a rollout, a scale and broken replication. Backup defaults, updates, a drain, `undelete`, and a run with the default probe.
-    The restore of a logical backup, of one table from it, and its drill.
+    Every step of the operators' scenario. The restore of a logical backup, of one table from it, and its drill.
   notRun: >-
-    Spilo itself and its extensions, WAL-G, clones, and a drain in strict synchronous mode. On a busy machine, a run reported 6.4 s of downtime where the client saw 4.7 s.
+    Spilo itself and its extensions, WAL-G, clones, and a drain in strict synchronous mode.
 - name: Percona XtraDB Cluster's operator
   operator: Percona XtraDB Cluster
   level: StandIn
   version: A commit before 1.20.0
   standIn: MariaDB's Galera in place of XtraDB, and HAProxy in place of ProxySQL
   ran: >-
-    Members and the writer through a kill, a rollout, a drain and a crash of all members. Backup defaults, with a dump in place of XtraBackup. Updates, the forced sizes
-    that it rejects, `undelete`, and the start of a restore.
+    Every step of the operators' scenario that applies, with a dump in place of XtraBackup. A crash of all members, the forced sizes that it rejects, and the start of a restore.
   notRun: >-
-    A restore, binary logs, a scale, broken replication, and the scenario's failover experiment.
+    A restore, binary logs, and a run that measures lost writes with the default probe, whose user may not write.
+- name: Percona's MongoDB operator
+  operator: Percona Server for MongoDB
+  level: StandIn
+  version: 1.23.0
+  standIn: MongoDB Community in place of Percona's server
+  failedUndelete: true
+  ran: >-
+    Members, primary and health through a switchover and a kill. A logical backup from the defaults, a harmful update, and a drain. A member that is cut off, as a recording.
+  notRun: >-
+    A rollout, a scale, an ordinary update, a restore, and encrypted data. The scenario's experiments have not passed. After `undelete`, it started only once its Secrets were replaced by hand.
+- name: Strimzi
+  profiles: [strimzi]
+  level: Real
+  version: 1.2.0, with Kafka 4.3.1
+  ran: >-
+    Members and health through a kill, a rollout and a scale. Updates, a drain, and a run that deletes a broker.
+  notRun: >-
+    ZooKeeper, the entity operator, and a start after `undelete`. firebreak sees neither replicas that are out of sync nor lost writes.
 - name: etcd-operator
   profiles: [etcd-operator]
   level: Real
@@ -68,8 +84,9 @@
   version: Debian 12's; MySQL 8.4.2
   ran: >-
     Kills up to and beyond `MAY LOSE`, probes and runs, harmful updates, a node upgrade, and the restore of a dump. `undelete`, except for Galera.
+    On Bitnami's MySQL chart 12.3.5: members, primary, and the removal of each member.
     Outside Kubernetes, one member of etcd 3.4.16 that skipped to 3.6.4 crashed the other two.
-  notRun: Their charts. Write stalls, except Patroni's. A dump from Bitnami's images.
+  notRun: Their other charts. Write stalls, except Patroni's. A dump from Bitnami's images.
 - name: Redis with Sentinel, NATS, ZooKeeper, Vault, MinIO and MongoDB, without an operator
   profiles: [minio, nats, vault]
   engines: [redis, redis-sentinel, nats, zookeeper, vault, minio, mongodb]

@@ -15,7 +15,7 @@ use crate::base::advice::{Advice, advice, command};
 use crate::base::request::{Operation, Request, User};
 use crate::guard::case;
 use crate::guard::deletion::confirmation::CONFIRM;
-use crate::guard::deletion::{CRD, HOUSEKEEPERS, annotate, is_scratch, name_list};
+use crate::guard::deletion::{CRD, HOUSEKEEPERS, annotate, name_list};
 use crate::guard::judge::{Guard, Verdict};
 use crate::guard::policy::{Policy, PolicySet, Reason, UPDATES_LIMIT, Violation, built_in_policy};
 use crate::model::inventory::Group;
@@ -80,7 +80,7 @@ fn unguarded(context: Context<'_>, area: Area, remaining: &[&Policy]) -> Vec<Str
     let inventory = context.inventory;
     let loses_guard = |group: &&Group| {
         group.database.is_some()
-            && !is_scratch(group)
+            && !group.is_scratch
             && context
                 .policies
                 .policies()

@@ -1,5 +1,5 @@
 //! The command line. Commands compute the webhook's verdicts for files or for a live cluster. Apart
-//! from `serve`, only `run`, `stop`, `resume`, `approve`, `notify`, `undelete`, `restore` and `ui` write to a
+//! from `serve`, only `run`, `stop`, `resume`, `approve`, `notify`, `undelete`, `restore`, `rehearse` and `ui` write to a
 //! cluster.
 
 #![allow(
@@ -40,6 +40,7 @@ use commands::man::ManArgs;
 use commands::manifests::ManifestsArgs;
 use commands::notify::NotifyArgs;
 use commands::plan::PlanArgs;
+use commands::rehearse::RehearseArgs;
 use commands::replay::ReplayArgs;
 use commands::report::ReportArgs;
 use commands::restore::RestoreArgs;
@@ -134,6 +135,11 @@ enum Command {
     /// Runs with your own permissions, needs nothing installed, and never changes the original. Without a time or a backup, shows
     /// what can be reached. Exits with 1 if the restore is refused or fails, or if a drill does not pass.
     Restore(RestoreArgs),
+    /// Try a change or a fault on a twin of a database
+    ///
+    /// Restores the twin from the latest backup, and discards it afterwards. Runs with your own permissions, needs nothing
+    /// installed, and never changes the original. Exits with 0 only if the rehearsal passes.
+    Rehearse(RehearseArgs),
     /// Say what a reason, finding, alert or field means, and what to do
     ///
     /// Also explains metrics, annotations, operators, chart values and settings. Needs no cluster.
@@ -266,6 +272,7 @@ fn dispatch(command: &Command, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         Command::Init(init) => init.resolve().and_then(|args| args.run(out)),
         Command::Exempt(exempt) => exempt.resolve().and_then(|args| args.run(out)),
         Command::Restore(restore) => restore.run(out),
+        Command::Rehearse(rehearse) => rehearse.run(out),
         Command::Undelete(undelete) => undelete.run(out),
         Command::Explain(explain) => explain.run(out),
         Command::Schema(schema) => schema.run(out),

@@ -20,6 +20,7 @@ pub(crate) mod job;
 pub(crate) mod copy;
 pub(crate) mod base;
 pub(crate) mod new_database;
+pub(crate) mod twin;
 pub(crate) mod plan;
 
 pub(crate) mod diagnosis;
@@ -55,6 +56,7 @@ use plan::Surroundings;
 use progress::{Instance, Progress};
 use reason::{Ending, NOT_ISOLATED, UNSUPPORTED};
 use target::Target;
+use twin::Twin;
 
 /// API group, version and kind.
 pub(crate) type Kind = (&'static str, &'static str, &'static str);
@@ -129,6 +131,7 @@ pub(crate) struct Drill {
     /// Whether it replays an archive of PostgreSQL. The other operators stop at a whole second.
     pub(crate) replays_wal: bool,
     pub(crate) replacement: Option<Replacement>,
+    pub(crate) twin: Option<Twin>,
     /// Warning for the author of such a drill.
     pub(crate) caveat: Option<&'static str>,
 }
@@ -334,6 +337,14 @@ impl Restore<'_> {
             Some(drill) => (drill.blueprint)(self),
             None => job::blueprint(self),
         }?;
+        self.manifests_of(method, &blueprint)
+    }
+
+    fn manifests_of(
+        &self,
+        method: RestoreMethod,
+        blueprint: &Blueprint,
+    ) -> Result<Manifests, Ending> {
         let labels = strings(&blueprint.pod_labels);
         // Once the instance exists, its operator has given it Services of its own.
         let own_prefix = format!("{}-", self.scratch.name());
@@ -349,7 +360,7 @@ impl Restore<'_> {
         let object = |(kind, spec): (&Kind, &Value)| self.scratch.object(*kind, spec);
         let objects = method.kinds().iter().zip(&blueprint.specs).map(object);
         let claim = |spec| object((&CLAIM, spec));
-        let (policies, isolation) = self.network_policies(method, &blueprint)?;
+        let (policies, isolation) = self.network_policies(method, blueprint)?;
         Ok(Manifests {
             policies,
             isolation,

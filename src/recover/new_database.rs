@@ -43,7 +43,7 @@ pub(super) struct NewDatabase {
 }
 
 /// A Service or a PodDisruptionBudget.
-struct Selecting<'s> {
+pub(super) struct Selecting<'s> {
     object: &'s Object,
     selector: LabelSelector,
 }
@@ -93,7 +93,7 @@ pub(super) fn build(
 
     let companions = objects.split_off(1);
     for labels in (replacement.pod_labels)(name, &objects[0].value()["spec"], &companions) {
-        require_unselected(&labels, &selecting)?;
+        require_unselected(&labels, &selecting, "the new database")?;
     }
     Ok(NewDatabase {
         manifests: Manifests {
@@ -164,7 +164,7 @@ fn companions(
 }
 
 /// Returns the Services and budgets of the namespace, except for those that an earlier run has given the new objects.
-fn selecting_objects<'r>(restore: &Restore<'r>, new: &[Object]) -> Vec<Selecting<'r>> {
+pub(super) fn selecting_objects<'r>(restore: &Restore<'r>, new: &[Object]) -> Vec<Selecting<'r>> {
     let surroundings = restore.source.surroundings;
     let mut all = Vec::new();
     for service in &surroundings.services {
@@ -236,13 +236,17 @@ impl Selecting<'_> {
 }
 
 /// The operator's own labels cannot be left out.
-fn require_unselected(labels: &Value, selecting: &[Selecting<'_>]) -> Result<(), Ending> {
+pub(super) fn require_unselected(
+    labels: &Value,
+    selecting: &[Selecting<'_>],
+    database: &str,
+) -> Result<(), Ending> {
     let labels = strings(labels);
     let Some(other) = selecting.iter().find(|other| other.selector.matches(&labels)) else {
         return Ok(());
     };
     let message = format!(
-        "{} would select the pods of the new database too; first narrow its selector to the pods that it is meant for",
+        "{} would select the pods of {database} too; first narrow its selector to the pods that it is meant for",
         other.object.reference()
     );
     Err(Ending::new(NOT_ISOLATED, message))

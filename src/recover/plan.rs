@@ -10,15 +10,16 @@ use super::copy::{RESTORED_FROM, id_of};
 use super::fields::merged;
 use super::follow::Replay;
 use super::job::{BACKUP_VARIABLE, POINT_IN_TIME_VARIABLE};
+use super::new_database::NewDatabase;
 use super::reason::{Ending, NO_BACKUP, TARGET_NOT_FOUND, UNSUPPORTED};
 use super::target::{Target, first_second_after};
-use super::{Manifests, Restore, Scratch, Source, database_ports, new_database};
+use super::{Manifests, Restore, Scratch, Source, database_ports, new_database, twin};
 use crate::api::common::values::Rfc3339Time;
 use crate::api::experiment::restore::{RestoreMethod, RestoreSource, RestoreSpec, RestoreStatus};
 use crate::base::advice::{Command, command};
 use crate::base::object::Object;
 use crate::model::assessment::{Archive, Assessment};
-use crate::model::inventory::{Group, Inventory};
+use crate::model::inventory::{Group, Inventory, TWIN_PREFIX};
 use crate::operators::Undelete;
 
 /// What a restore is for.
@@ -32,6 +33,8 @@ pub(crate) enum Purpose<'p> {
     Copy,
     /// A real database of this name.
     NewDatabase(&'p str),
+    /// The twin of a rehearsal, like the original or like this changed version of its resource.
+    Twin { changed: Option<&'p Value> },
 }
 
 pub(crate) struct Request<'r> {
@@ -78,7 +81,7 @@ pub(crate) struct Plan {
     pub(crate) manifests: Manifests,
     /// The schedules and poolers of a new database. They are created first, so that an interruption leaves it with them.
     pub(crate) companions: Vec<Object>,
-    /// What a new database does not have of the original, each as a sentence.
+    /// What a new database or a twin does not have of the original, each as a sentence.
     pub(crate) differences: Vec<String>,
     /// The name of the backup object that it starts from, if that is known.
     pub(crate) backup_object: Option<String>,
@@ -96,7 +99,7 @@ impl Purpose<'_> {
         match self {
             Self::NewDatabase(name) => command!("--new-database {}", name),
             Self::Drill => command!("--drill"),
-            Self::Run { .. } | Self::Copy => Command::default(),
+            Self::Run { .. } | Self::Copy | Self::Twin { .. } => Command::default(),
         }
     }
 }
@@ -106,12 +109,13 @@ impl Request<'_> {
         let attempt = match self.purpose {
             Purpose::Run { uid, .. } => return uid.to_owned(),
             // A drill must restore again, and must not discard a copy that a user works with.
-            Purpose::Drill => self.started_at,
+            Purpose::Drill | Purpose::Twin { .. } => self.started_at,
             Purpose::Copy | Purpose::NewDatabase(_) => Timestamp::UNIX_EPOCH,
         };
         let options = self.target.options().append(self.purpose.option());
         let uid = self.group.identity().map_or("", |identity| &identity.uid);
-        id_of(&format!("{} {uid} {} {attempt}", self.group.name, options.plain()))
+        let id = id_of(&format!("{} {uid} {} {attempt}", self.group.name, options.plain()));
+        if matches!(self.purpose, Purpose::Twin { .. }) { format!("{TWIN_PREFIX}{id}") } else { id }
     }
 
     /// Returns the value of the annotation by which a later run of the command knows what it has restored.
@@ -198,19 +202,13 @@ pub(crate) fn plan(
         time_to_check: request.time_to_check,
     };
 
-    let built = match request.purpose {
-        Purpose::NewDatabase(name) => new_database::build(&restore, method, name)
-            .map(|new| (new.manifests, new.companions, new.differences)),
-        Purpose::Run { .. } | Purpose::Drill | Purpose::Copy => {
-            restore.manifests(method).map(|manifests| (manifests, Vec::new(), Vec::new()))
-        }
-    };
+    let built = build(&restore, method, request.purpose);
     // A database whose backups firebreak cannot restore may well have some.
     let base = match &built {
         Err(ending) if ending.reason == UNSUPPORTED => None,
         Ok(_) | Err(_) => base?,
     };
-    let (mut manifests, mut companions, differences) = built?;
+    let NewDatabase { mut manifests, mut companions, differences } = built?;
     if run.is_none() {
         mark_origin(manifests.objects.iter_mut().take(1).chain(&mut companions), &request.origin());
     }
@@ -234,6 +232,22 @@ pub(crate) fn plan(
         companions,
         differences,
     })
+}
+
+fn build(
+    restore: &Restore<'_>,
+    method: RestoreMethod,
+    purpose: Purpose<'_>,
+) -> Result<NewDatabase, Ending> {
+    match purpose {
+        Purpose::NewDatabase(name) => new_database::build(restore, method, name),
+        Purpose::Twin { changed } => twin::build(restore, method, changed),
+        Purpose::Run { .. } | Purpose::Drill | Purpose::Copy => Ok(NewDatabase {
+            manifests: restore.manifests(method)?,
+            companions: Vec::new(),
+            differences: Vec::new(),
+        }),
+    }
 }
 
 /// Lets a later run of the command find what an earlier one has created.

@@ -24,12 +24,7 @@ const TRANSIENT: [&str; 9] = [
 pub(crate) fn manifest(object: &Object, left_out: &mut Vec<String>) -> Value {
     let mut metadata =
         pick(&object.value()["metadata"], &["annotations", "labels", "name", "namespace"]);
-    if let Some(annotations) = metadata.get_mut("annotations").and_then(Value::as_object_mut) {
-        let of_operators =
-            DatabaseOperator::all().flat_map(|operator| operator.data.transient_annotations);
-        let transient = TRANSIENT.iter().chain(of_operators);
-        annotations.retain(|key, _| !transient.clone().any(|start| key.starts_with(start)));
-    }
+    remove_transient_annotations(&mut metadata);
     let mut manifest = merged(
         pick(object.value(), &["apiVersion", "kind", "spec"]),
         &json!({"metadata": metadata}),
@@ -42,6 +37,15 @@ pub(crate) fn manifest(object: &Object, left_out: &mut Vec<String>) -> Value {
     let paths = redact::remove_unlisted(&mut manifest);
     left_out.extend(paths.iter().map(|path| format!("{}{path}", label_of(object))));
     manifest
+}
+
+pub(super) fn remove_transient_annotations(metadata: &mut Value) {
+    let Some(Value::Object(annotations)) = metadata.get_mut("annotations") else { return };
+
+    let of_operators =
+        DatabaseOperator::all().flat_map(|operator| operator.data.transient_annotations);
+    let transient = TRANSIENT.iter().chain(of_operators);
+    annotations.retain(|key, _| !transient.clone().any(|start| key.starts_with(start)));
 }
 
 /// Returns the start of the entries of `left_out` that are about an object.
@@ -125,6 +129,17 @@ mod tests {
             assert!(!kept.to_string().contains("hunter2"), "{kept}");
             assert_eq!(left_out.len(), 1, "{spec}");
         }
+    }
+
+    #[test]
+    fn triggers_of_an_operator_are_not_recorded() {
+        let mut metadata = json!({"annotations": {
+            "postgres-operator.crunchydata.com/trigger-switchover": "1",
+            "postgres-operator.crunchydata.com/pgbackrest-restore": "1",
+            "team": "shop",
+        }});
+        remove_transient_annotations(&mut metadata);
+        assert_eq!(metadata, json!({"annotations": {"team": "shop"}}));
     }
 
     #[test]

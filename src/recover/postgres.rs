@@ -28,7 +28,7 @@ const INERT_LIBRARIES: [&str; 13] = [
     "vectors",
 ];
 
-const LIBRARIES: &str = "shared_preload_libraries";
+pub(crate) const LIBRARIES: &str = "shared_preload_libraries";
 
 /// Parameters that write to an archive, wait for standbys, or make an operator load a library.
 const DROPPED_PREFIXES: [&str; 5] =
@@ -45,9 +45,24 @@ pub(crate) fn parameters(source: &Value) -> Value {
     Value::Object(parameters)
 }
 
-/// Returns those of the source's libraries that the instance may load. `settings` has
-/// `shared_preload_libraries` as a list or as PostgreSQL's comma-separated string.
+/// Returns those of the source's libraries that the instance may load.
 pub(crate) fn libraries(settings: &Value) -> Vec<&str> {
+    libraries_with(settings, &[])
+}
+
+/// Like [`libraries`], for a twin that may also load those that a change has `added`.
+pub(crate) fn libraries_with<'s>(settings: &'s Value, added: &[&str]) -> Vec<&'s str> {
+    let mut listed = listed_libraries(settings);
+    listed.retain(|name| is_inert(name) || added.contains(name));
+    listed
+}
+
+pub(crate) fn is_inert(library: &str) -> bool {
+    INERT_LIBRARIES.contains(&library.trim_end_matches(".so"))
+}
+
+/// `settings` has `shared_preload_libraries` as a list or as PostgreSQL's comma-separated string.
+pub(crate) fn listed_libraries(settings: &Value) -> Vec<&str> {
     let listed = &settings[LIBRARIES];
     let entries = listed.as_array().into_iter().flatten().chain([listed]);
     entries
@@ -55,7 +70,7 @@ pub(crate) fn libraries(settings: &Value) -> Vec<&str> {
         .flat_map(|entry| entry.split(','))
         .map(|name| name.trim_matches([' ', '"']))
         .map(|name| name.trim_start_matches("$libdir/"))
-        .filter(|name| INERT_LIBRARIES.contains(&name.trim_end_matches(".so")))
+        .filter(|name| !name.is_empty())
         .collect()
 }
 

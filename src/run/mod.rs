@@ -35,6 +35,7 @@ pub(crate) mod history;
 pub(crate) mod narrative;
 pub(crate) mod series;
 pub(crate) mod suite;
+pub(crate) mod rehearsal;
 
 pub(crate) mod advance;
 pub(crate) mod supervise;

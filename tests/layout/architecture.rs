@@ -138,6 +138,7 @@ const DEPENDENCY_USERS: &[(&str, &[&str])] = &[
             "src/server/controller/",
             "src/cli/commands/doctor/rollback.rs",
             "src/cli/commands/undelete/read.rs",
+            "src/cli/commands/rehearse/watch.rs",
         ],
     ),
     ("fnv", &["src/base/stable_hash.rs"]),

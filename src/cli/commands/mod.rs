@@ -23,6 +23,7 @@ pub(crate) mod plan;
 pub mod replay;
 pub(crate) mod report;
 pub(super) mod restore;
+pub(super) mod rehearse;
 pub(super) mod resume;
 pub(crate) mod review;
 pub(crate) mod risks;

@@ -92,6 +92,11 @@ restore:
   examples: |
     firebreak restore orders/orders-db                   # which times can be reached?
     firebreak restore orders/orders-db --to "20m ago"    # a copy from before a table was dropped
+rehearse:
+  flags: [filename, keep, report, dry-run, 'yes', namespace, context]
+  examples: |
+    firebreak rehearse -f deploy/orders.yaml    # would this change work?
+    firebreak rehearse orders/orders-db         # would it survive a kill of all members?
 undelete:
   flags: [from, inspect, dry-run, 'yes', namespace, context]
   examples: |

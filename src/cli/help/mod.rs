@@ -32,7 +32,10 @@ const OTHER_COMMANDS: [CommandGroup; 4] = [
         "More on policies",
         &["plan", "audit", "denials", "exempt", "test", "review", "rules", "schema", "kinds"],
     ),
-    ("More on experiments", &["approve", "resume", "report", "schedule", "notify", "dr"]),
+    (
+        "More on experiments",
+        &["rehearse", "approve", "resume", "report", "schedule", "notify", "dr"],
+    ),
     ("More on clusters", &["backups", "snapshot", "hash-names", "replay", "version"]),
     ("Try and install", &["demo", "serve", "manifests", "completions"]),
 ];

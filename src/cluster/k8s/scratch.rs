@@ -22,9 +22,9 @@ use crate::recover::plan::Surroundings;
 use crate::recover::progress::Instance;
 use crate::recover::{CLAIM, Kind, Scratch};
 
-const POD: Kind = ("", "v1", "Pod");
+pub(crate) const POD: Kind = ("", "v1", "Pod");
 const SERVICE: Kind = ("", "v1", "Service");
-const BUDGET: Kind = ("policy", "v1", "PodDisruptionBudget");
+pub(crate) const BUDGET: Kind = ("policy", "v1", "PodDisruptionBudget");
 
 /// Limits of the end of a log that is searched for the cause of a failure.
 const LOG_LINES: i64 = 500;
@@ -155,11 +155,18 @@ impl DynamicClient {
             let claims = self.list_in(CLAIM, scratch.namespace, &scratch.selector(method)).await?;
             remains.claims.extend(claims);
         }
+        remains.policies = self.policies_of_scratch(scratch).await?;
+        Ok(remains)
+    }
+
+    pub(crate) async fn policies_of_scratch(
+        &self,
+        scratch: Scratch<'_>,
+    ) -> Result<Vec<Object>, ApiError> {
         let all = &self.list_in(NETWORK_POLICY, scratch.namespace, "").await?;
         let policies =
             Direction::BOTH.map(|direction| NamespacePolicies { scratch, all }.own(direction));
-        remains.policies = policies.into_iter().flatten().cloned().collect();
-        Ok(remains)
+        Ok(policies.into_iter().flatten().cloned().collect())
     }
 
     /// Returns the ends of the logs of some containers of a pod. One that cannot be read is left out.

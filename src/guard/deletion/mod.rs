@@ -27,7 +27,7 @@ use crate::model::assessment::{Loss, WayBack};
 use crate::model::inventory::owner_kinds;
 use crate::model::inventory::{
     DataVolume, DatabaseData, Group, GroupId, Inventory, Keeping, Namespace, Need, Origin, Owner,
-    RESTORE_DRILL_LABEL, SCRATCH_PREFIX,
+    RESTORE_DRILL_LABEL,
 };
 use crate::operators::DatabaseOperator;
 pub(crate) use advice::{annotate, annotate_object, helm_rollback};
@@ -124,11 +124,6 @@ struct Guarded<'i> {
     data: &'i DatabaseData,
 }
 
-/// Whether a database is the copy of a restore drill. Any user can set the label, but a database cannot be renamed.
-pub(crate) fn is_scratch(group: &Group) -> bool {
-    group.is_scratch && group.name.starts_with(SCRATCH_PREFIX)
-}
-
 impl<'i> Guarded<'i> {
     /// Returns `None` for a workload, a scratch instance, and a database that is already being deleted.
     fn of(id: GroupId, inventory: &'i Inventory) -> Option<Self> {
@@ -136,7 +131,7 @@ impl<'i> Guarded<'i> {
         let data = inventory.data(id)?;
         let namespace = inventory.namespace(&group.namespace);
         let is_going = data.is_terminating || namespace.is_some_and(Namespace::is_terminating);
-        (!is_going && !is_scratch(group)).then_some(Self { inventory, id, group, data })
+        (!is_going && !group.is_scratch).then_some(Self { inventory, id, group, data })
     }
 
     fn all_in(namespace: &str, inventory: &'i Inventory) -> impl Iterator<Item = Self> {

@@ -191,7 +191,7 @@ impl ProtectedSelector {
     }
 
     fn covers_kind(&self, group: &Group, inventory: &Inventory) -> bool {
-        if self.exception(group).is_some() {
+        if self.exception(group).is_some() || group.is_twin() {
             return false;
         }
         if self.databases.is_none() {

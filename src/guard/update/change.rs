@@ -194,8 +194,7 @@ impl<'a> Affected<'a> {
     /// Returns `None` for a workload, the copy of a restore drill, and a database that is being deleted.
     pub(super) fn of(id: GroupId, inventory: &'a Inventory) -> Option<Self> {
         let group = inventory.group(id);
-        if deletion::is_scratch(group) || inventory.data(id).is_some_and(|data| data.is_terminating)
-        {
+        if group.is_scratch || inventory.data(id).is_some_and(|data| data.is_terminating) {
             return None;
         }
         Some(Self { id, database: Assessment::lasting(inventory, group)? })

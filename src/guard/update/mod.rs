@@ -42,6 +42,8 @@ use crate::guard::members::ToReserve;
 use crate::guard::policy::PolicySet;
 use crate::model::inventory::Inventory;
 use change::Change;
+use confirmation::Confirmations;
+use harm::Weight;
 
 pub(crate) use adoption::{as_update, handover};
 pub(crate) use confirmation::CONFIRM_UPDATE;
@@ -55,6 +57,16 @@ pub(crate) use version::CONFIRM_VERSION;
 /// Returns the ways in which a request leaves databases worse off.
 pub(crate) fn harms(request: &Request, inventory: &Inventory) -> Vec<Harm> {
     Change::of(request, inventory).map_or_else(Vec::new, |change| effects(&change).0)
+}
+
+/// Returns the annotations that an update needs in order to pass, and does not have.
+pub(crate) fn missing_confirmations(case: Case<'_>) -> Vec<(&'static str, String)> {
+    let mut harms = harms(case.request, case.inventory);
+    let confirmations =
+        Confirmations { case, database: harms.iter().find_map(|harm| harm.database) };
+
+    harms.retain(|harm| matches!(harm.weight, Weight::Surprise(_)) && !confirmations.cover(harm));
+    confirmations.needed_for(harms.iter())
 }
 
 /// Returns the harms of a change, and what it takes even if it has none.

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use super::confirmation::Confirmations;
 use super::declared::is_release;
 use super::harm::{Harm, Weight};
-use crate::base::advice::{Advice, Command, advice};
+use crate::base::advice::{Advice, Command, advice, command};
 use crate::base::gitops::{self, Deployer};
 use crate::base::request::Operation;
 use crate::guard::case;
@@ -93,9 +93,7 @@ impl<'a> Case<'a> {
             return (harm.database, Cow::Borrowed(self.inventory));
         };
         let declared = self.inventory.declaring(object);
-        let id = declared
-            .groups()
-            .find(|(_, group)| group.database.is_some() && !deletion::is_scratch(group));
+        let id = declared.groups().find(|(_, group)| group.database.is_some() && !group.is_scratch);
         (id.map(|(id, _)| id), Cow::Owned(declared))
     }
 
@@ -130,6 +128,7 @@ impl<'a> Case<'a> {
         };
         let is_reported = rules.iter().any(|(_, enforcement)| *enforcement != Enforcement::Audit);
         let is_confirmed = Confirmations { case: self, database: harm.database }.cover(harm);
+        let harm = &with_rehearsal(harm, group);
         match harm.weight {
             Weight::Setting => {}
             Weight::Intent => {
@@ -269,4 +268,18 @@ impl<'a> Case<'a> {
         }
         step
     }
+}
+
+/// Adds the advice to try an update on a twin, where that would answer what firebreak cannot.
+fn with_rehearsal(harm: &Harm, database: Option<&Group>) -> Harm {
+    let Some(twin) = database.and_then(DatabaseOperator::twin_of) else { return harm.clone() };
+
+    let is_upgrade = harm.code() == Some(Reason::MajorVersionChanged);
+    let fields = &harm.unchecked_fields;
+    if !is_upgrade && (fields.is_empty() || !fields.iter().all(|field| twin.takes(field))) {
+        return harm.clone();
+    }
+
+    let rehearsal = advice!["try it on a twin with ", command!("firebreak rehearse -f FILE")];
+    harm.clone().with_safe_way(harm.safe_way.clone().and(rehearsal))
 }

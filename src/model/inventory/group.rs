@@ -209,6 +209,11 @@ impl Group {
         [&self.api_group, &self.kind, &self.namespace, &self.name]
     }
 
+    /// Whether it is the twin of a rehearsal, which exists to be broken.
+    pub(crate) fn is_twin(&self) -> bool {
+        self.is_scratch && super::is_twin_name(&self.name)
+    }
+
     pub(crate) fn is_resource(&self, object: &crate::base::object::ObjectRef) -> bool {
         self.resource() == [&object.group, &object.kind, &object.namespace, &object.name]
     }

@@ -27,7 +27,7 @@ pub(crate) use backups::restore_point::{
 pub(crate) use backups::restore_test::DatabaseIdentity;
 pub(crate) use backups::restore_test::{
     Drills, FailedDrill, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, SCRATCH_PREFIX,
-    SCRATCH_UID_LEN, UNCHECKED_ANNOTATION, is_scratch_name,
+    SCRATCH_UID_LEN, TWIN_PREFIX, UNCHECKED_ANNOTATION, is_scratch_name, is_twin_name,
 };
 pub(crate) use backups::store::BackupStore;
 pub(crate) use backups::volumes::{CopyKind, CopyRole, DataVolumes};
@@ -89,6 +89,7 @@ pub(crate) use objects::pod_admission::PodAdmission;
 pub(crate) use objects::references::{Need, Purpose};
 pub(crate) use objects::restart::{Misfit, Placing};
 pub(crate) use objects::scheduling::Amounts;
+pub(crate) use objects::scheduling::PodNeeds;
 pub(crate) use objects::spread::SpreadRule;
 pub(crate) use objects::template::ContainerPort;
 pub(crate) use objects::template::UnclaimedData;

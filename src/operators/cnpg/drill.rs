@@ -32,6 +32,7 @@ pub(super) const DRILL: Drill = Drill {
     orphaned_job: |_| None,
     replays_wal: true,
     replacement: Some(super::replacement::REPLACEMENT),
+    twin: Some(super::twin::TWIN),
     caveat: None,
 };
 

@@ -19,6 +19,7 @@ mod timeline;
 mod resources;
 mod drill;
 mod replacement;
+mod twin;
 mod auto_conf;
 mod vitals;
 

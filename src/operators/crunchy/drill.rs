@@ -34,6 +34,7 @@ pub(super) const DRILL: Drill = Drill {
     orphaned_job: |_| None,
     replays_wal: true,
     replacement: Some(REPLACEMENT),
+    twin: Some(super::twin::TWIN),
     caveat: None,
 };
 
@@ -241,7 +242,7 @@ fn replacement(restore: &Restore<'_>, mut spec: Value) -> Result<Value, Ending> 
 }
 
 /// Returns an instance set with one member like the source's, and its claims.
-fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
+pub(super) fn instance(restore: &Restore<'_>, source: &Value) -> (Value, Vec<Value>) {
     let mut claims = Vec::new();
     let mut claim = |source: &Value| {
         let claim = source.is_object().then(|| restore.claim(source))?;

@@ -7,6 +7,7 @@ mod manual_backup;
 pub(super) mod undelete;
 pub(super) mod pods;
 mod drill;
+mod twin;
 
 use serde_json::Value;
 
@@ -126,7 +127,8 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         repository_of: pgbackrest::repository_of,
         instance_sets: Some(instance_sets::INSTANCE_SETS),
         deletes_repositories: |_| true,
-        transient_annotations: &["postgres-operator.crunchydata.com/pgbackrest-"],
+        // A new status has no record of what these have triggered, so the operator would do that again.
+        transient_annotations: &["postgres-operator.crunchydata.com/pgbackrest-", "postgres-operator.crunchydata.com/trigger-switchover"],
         restart: undelete::RESTART,
         ..DataFacts::NONE
     },

@@ -18,6 +18,7 @@ use crate::backup::Dialect;
 use crate::base::object::Object;
 use crate::model::inventory::{Family, Group, Kind, has_finalizer};
 use crate::recover::Drill;
+use crate::recover::twin::Twin;
 
 pub(crate) use archive::{ArchiveLocation, ArchiveSetting};
 pub(crate) use backups::{BackupPlugin, BackupResource, Completion, ManualBackup};
@@ -185,6 +186,11 @@ impl DatabaseOperator {
     /// Returns the operator of a database in the inventory.
     pub(crate) fn of_database(group: &Group) -> Option<&'static Self> {
         Self::of(&group.api_group).filter(|operator| group.kind == operator.kind)
+    }
+
+    /// Returns how a twin of a database is made, if it can have one.
+    pub(crate) fn twin_of(group: &Group) -> Option<&'static Twin> {
+        Self::of_database(group)?.drill.as_ref()?.twin.as_ref()
     }
 
     /// Returns the finalizer of a database's resource that empties its backup repositories, if it has one.

@@ -72,9 +72,10 @@ fn list_backups(cluster: &dyn ClusterLookup, namespace: &str, name: &str) -> Opt
     Some(all)
 }
 
-/// Whether a backup recurs. One that is taken on demand or before an experiment does not.
-fn is_scheduled(backup: &Object) -> bool {
-    backup.spec().get("schedule").get("cron").is_set()
+/// Whether a backup recurs. One that is taken on demand or before an experiment does not. Nor does the one from which
+/// the operator adds a replica, whose schedule has an empty `cron`.
+pub(super) fn is_scheduled(backup: &Object) -> bool {
+    backup.value()["spec"]["schedule"]["cron"].as_str().is_some_and(|cron| !cron.is_empty())
 }
 
 fn is_suspended(backup: &Object) -> bool {

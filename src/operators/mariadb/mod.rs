@@ -134,7 +134,7 @@ fn backup_spec(database: &Object, backups: &[Object]) -> Option<Value> {
         named.and_then(Value::as_str) == Some(it.name.as_str())
     };
     let all = backups.iter().filter(is_for_database);
-    let template = all.min_by_key(|it| !it.spec().get("schedule").is_set())?;
+    let template = all.min_by_key(|backup| !defaults::is_scheduled(backup))?;
     let mut spec = template.value().get("spec")?.clone();
     spec.as_object_mut()?.remove("schedule");
     if let Some(prefix) = spec.pointer_mut("/storage/s3/prefix") {

@@ -11,6 +11,7 @@ use crate::model::inventory::backups::records::OperationSchema;
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::database::assumed::{COMPONENT, INSTANCE, NAME};
 use crate::model::inventory::database::family::Units;
+use crate::model::inventory::database::replication::Replication;
 use crate::model::inventory::database::{
     Evidence, Family, SupportedVersions, VersionSource, ordinal, supported,
 };
@@ -108,6 +109,7 @@ fn database(evidence: &Evidence<'_>) -> Database {
         standbys: standbys(evidence, &primaries),
         quorum: Quorum::Majority(votes(evidence)),
         writer: writer(evidence, primaries),
+        replication: Replication { reported_faults: unreachable(evidence), ..Replication::default() },
         ..base
     }
 }
@@ -126,18 +128,31 @@ impl<'e> Evidence<'e> {
     }
 }
 
-/// Returns the members that the status reports as primary, matched by name or host.
+/// The state of a member from which the others get no heartbeat. Its pod stays Ready.
+const UNREACHABLE: &str = "(not reachable/healthy)";
+
 fn primaries(evidence: &Evidence<'_>) -> Vec<PodId> {
+    members_in_state(evidence, "PRIMARY")
+}
+
+fn unreachable(evidence: &Evidence<'_>) -> Vec<(PodId, String)> {
+    let cut_off = members_in_state(evidence, UNREACHABLE);
+    let ready = evidence.members().filter(|(id, pod)| pod.healthy && cut_off.contains(id));
+    ready.map(|(id, _)| (id, "the other members cannot reach it".to_owned())).collect()
+}
+
+/// Returns the members that the status reports in this state, matched by name or host.
+fn members_in_state(evidence: &Evidence<'_>, state: &str) -> Vec<PodId> {
     let members = evidence.replset_status().and_then(|it| it.get("members")?.as_object());
-    let primary = |pod: &Pod| {
+    let has_state = |pod: &Pod| {
         let mut members = members.into_iter().flatten();
         members.any(|(name, member)| {
             let host = text(member, "/name").split(['.', ':']).next();
             let named = *name == pod.name || host == Some(pod.name.as_str());
-            named && text(member, "/stateStr") == "PRIMARY"
+            named && text(member, "/stateStr") == state
         })
     };
-    evidence.members_where(primary)
+    evidence.members_where(has_state)
 }
 
 /// Determines the primary. If none is reported, or the reported one is unhealthy, any data-bearing

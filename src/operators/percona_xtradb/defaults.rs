@@ -379,6 +379,10 @@ fn build_pitr(ctx: &DialectContext<'_>, storage: &str, proposal: &mut Proposal) 
         proposal.warn_unchanged("spec.backup.pitr: not added, because spec.pxc.image does not indicate release 8.0.21 or later");
         return None;
     }
+    if ctx.defaults.spec.recovery_window.is_some() {
+        proposal.warn("spec.backup.pitr: the operator never deletes binary logs, so recoveryWindow needs a lifecycle rule for their prefix binlog_");
+    }
+
     let mut pitr = Map::new();
     pitr.insert("enabled".to_owned(), json!(true));
     pitr.insert("storageName".to_owned(), json!(storage));

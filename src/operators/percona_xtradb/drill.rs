@@ -43,6 +43,7 @@ pub(super) const DRILL: Drill = Drill {
     orphaned_job,
     replays_wal: false,
     replacement: None,
+    twin: None,
     caveat: Some(
         "drills of Percona XtraDB Cluster have never run with a real database; try this one outside production first",
     ),

@@ -17,7 +17,7 @@ use crate::model::inventory::backups::attest::LAST_BACKUP;
 use crate::model::inventory::{EngineFacts, Need, Purpose, UNDELETED_FROM};
 use crate::operators::{CompanionKinds, StartRule, Undelete};
 use crate::recover::fields::merged;
-use crate::recover::portable::{is_setting, left_out_of};
+use crate::recover::portable::{is_setting, left_out_of, remove_transient_annotations};
 
 /// An object that went this shortly before its database is taken to have gone by the same mistake.
 const SAME_DELETION: Duration = Duration::from_hours(1);
@@ -329,6 +329,11 @@ fn prepared(
     source: Source,
 ) -> Result<Vec<Object>, Refusal> {
     let prepare = |object: Object| {
+        // The record of an earlier release may have more of them.
+        let mut manifest = object.value().clone();
+        remove_transient_annotations(&mut manifest["metadata"]);
+        let object = object.with_value(manifest);
+
         let spec = match object.reference().kind.as_str() {
             "Service" if object.value()["spec"]["clusterIP"] != "None" => {
                 json!({"clusterIP": null, "clusterIPs": null})

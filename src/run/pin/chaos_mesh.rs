@@ -3,14 +3,14 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::{Value, json};
+use serde_json::{Map, Value, json};
 
 use super::Victim;
 use crate::base::object::Unreadable;
 use crate::chaos::Experiment;
 
 /// Chaos Mesh kinds that select pods.
-pub(super) const KINDS: &[&str] = &[
+pub(crate) const KINDS: &[&str] = &[
     "PodChaos",
     "NetworkChaos",
     "StressChaos",
@@ -30,6 +30,12 @@ pub(super) fn pin(
 ) -> Result<(), Unreadable> {
     let spec = value.get_mut("spec").and_then(Value::as_object_mut);
     let spec = spec.ok_or_else(|| Unreadable::new("spec.template.spec", "missing", "a map"))?;
+    select_only(spec, victims);
+    Ok(())
+}
+
+/// Replaces the selection in a spec, or in the `target` of a NetworkChaos.
+pub(crate) fn select_only(spec: &mut Map<String, Value>, victims: &[Victim<'_>]) {
     let mut names: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for victim in victims {
         names.entry(victim.namespace).or_default().push(victim.name);
@@ -37,5 +43,4 @@ pub(super) fn pin(
     spec.insert("selector".to_owned(), json!({"pods": names}));
     spec.insert("mode".to_owned(), json!("all"));
     spec.remove("value");
-    Ok(())
 }

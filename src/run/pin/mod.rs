@@ -6,7 +6,7 @@
 //! victims. It is then read back like any other chaos object, and rejected if it can still reach
 //! another pod.
 
-mod chaos_mesh;
+pub(super) mod chaos_mesh;
 mod job;
 mod litmus;
 
@@ -235,7 +235,7 @@ fn mark(value: &mut Value, run: RunRef<'_>) {
 
 /// Whether the target is the remote end of the traffic that Chaos Mesh disrupts. The template
 /// defines it, and no victims are selected there.
-fn is_remote_end(target: &Target) -> bool {
+pub(super) fn is_remote_end(target: &Target) -> bool {
     let field = target.selector_field.as_str();
     field.starts_with("spec.target.") || field == "spec.externalTargets"
 }

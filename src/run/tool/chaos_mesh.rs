@@ -13,7 +13,7 @@ fn is_instant(object: &Object) -> bool {
     read.is_some_and(|it| it.faults.iter().all(|fault| fault.lifetime == Lifetime::Instant))
 }
 
-pub(super) fn state(object: &Object) -> ToolState {
+pub(crate) fn state(object: &Object) -> ToolState {
     let experiment = object.root().get("status").get("experiment");
     let desired = experiment.get("desiredPhase").string().ok().flatten();
     let stopping = desired == Some("Stop");

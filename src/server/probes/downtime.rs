@@ -11,7 +11,7 @@ use tokio::time::Instant;
 pub(super) const STALL: Duration = Duration::from_secs(1);
 
 #[derive(Debug, Clone, Copy)]
-pub(super) struct Downtime {
+pub(crate) struct Downtime {
     answered_at: Instant,
     /// Time at which the statement that was last answered was sent.
     answered_from: Option<Instant>,
@@ -24,7 +24,7 @@ pub(super) struct Downtime {
 }
 
 impl Downtime {
-    pub(super) fn new(now: Instant) -> Self {
+    pub(crate) fn new(now: Instant) -> Self {
         Self {
             answered_at: now,
             answered_from: None,
@@ -41,17 +41,17 @@ impl Downtime {
         *self = Self { sent_at: self.sent_at, ..Self::new(now) };
     }
 
-    pub(super) fn send(&mut self, now: Instant) {
+    pub(crate) fn send(&mut self, now: Instant) {
         self.sent_at = Some(now);
     }
 
     /// Records a login or a statement that failed or was given up.
-    pub(super) fn fail(&mut self) {
+    pub(crate) fn fail(&mut self) {
         self.sent_at = None;
         self.has_failed = true;
     }
 
-    pub(super) fn answer(&mut self, now: Instant) {
+    pub(crate) fn answer(&mut self, now: Instant) {
         let outage = self.ongoing(now);
         self.total += outage;
         if outage > self.longest {
@@ -74,7 +74,7 @@ impl Downtime {
         }
     }
 
-    pub(super) fn total(&self, now: Instant) -> Duration {
+    pub(crate) fn total(&self, now: Instant) -> Duration {
         self.total + self.ongoing(now)
     }
 

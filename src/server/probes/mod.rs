@@ -33,7 +33,7 @@ mod postgres;
 mod mysql;
 mod session;
 mod sql;
-mod downtime;
+pub(crate) mod downtime;
 mod clients;
 mod member_rows;
 mod starvation;

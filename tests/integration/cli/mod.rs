@@ -34,6 +34,7 @@ pub(crate) mod profiles;
 mod pseudonyms;
 mod honest_reports;
 mod recovery;
+mod rehearse;
 mod rendered_gate;
 mod reports;
 pub(crate) mod repository;

@@ -224,7 +224,7 @@ fn check(example: &Example) -> Result<(), String> {
 }
 
 /// Subcommands that need a cluster. Their arguments are only parsed.
-const CLUSTER_COMMANDS: [&str; 5] = ["doctor", "restore", "run", "status", "undelete"];
+const CLUSTER_COMMANDS: [&str; 6] = ["doctor", "rehearse", "restore", "run", "status", "undelete"];
 
 fn run(command: &str, arguments: &str, shown: Option<&str>) -> Result<(), String> {
     let arguments = arguments.split(" > ").next().unwrap_or_default().trim();

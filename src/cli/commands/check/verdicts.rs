@@ -23,6 +23,7 @@ use crate::gate::{ClusterIdentity, Finding};
 use crate::guard::judge::{CANNOT_RUN, COULD_NOT_BE_JUDGED, Decision, Verdict};
 use crate::guard::policy::{Enforcement, Violation, did_you_mean, nearest};
 use crate::model::inventory::Inventory;
+use crate::operators::DatabaseOperator;
 use crate::run::{sanctioned, suite};
 
 /// Says so if an object matches no pods, and selects a namespace that the cluster lacks. That is no
@@ -252,6 +253,11 @@ impl CheckOutput {
             if !verdict.unchecked_fields.is_empty() {
                 let fields = verdict.unchecked_fields.join(", ");
                 writeln!(out, "{}not checked in {}: {fields}", source.prefix(), verdict.subject)?;
+                if can_be_rehearsed(verdict) {
+                    let rehearsal =
+                        advice!["  try it on a twin with ", command!("firebreak rehearse -f FILE")];
+                    writeln!(out, "{}", rehearsal.text(&self.destination))?;
+                }
             }
         }
         for line in self.risks.iter().flat_map(|risks| &risks.lines) {
@@ -345,4 +351,13 @@ fn counts_line(summary: &Summary, further: &[(usize, &str)]) -> String {
         ]
         .concat(),
     )
+}
+
+/// Whether a twin could try the settings that a verdict lists without a warning. A warning has that advice itself.
+fn can_be_rehearsed(verdict: &Verdict) -> bool {
+    let drill =
+        DatabaseOperator::of(&verdict.subject.group).and_then(|operator| operator.drill.as_ref());
+    let twin = drill.and_then(|drill| drill.twin.as_ref());
+    verdict.passed.is_some()
+        && twin.is_some_and(|twin| verdict.unchecked_fields.iter().all(|field| twin.takes(field)))
 }

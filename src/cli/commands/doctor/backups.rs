@@ -13,27 +13,33 @@ use crate::base::calendar::format_age;
 use crate::base::object::Object;
 use crate::cluster::k8s::stored_runs;
 use crate::model::assessment::age_of;
+use crate::model::inventory::is_twin_name;
 use crate::recover::Scratch;
 
 const OLD_COPY: std::time::Duration = std::time::Duration::from_hours(72);
+/// A rehearsal rarely takes longer, and a twin has all the members of its original.
+const OLD_TWIN: std::time::Duration = std::time::Duration::from_hours(6);
 
 pub(super) fn check(observed: &Observation) -> Vec<Finding> {
     observed.cluster.all(GROUP, KIND).flat_map(check_defaults).collect()
 }
 
-/// Lists the copies of `firebreak restore` that may have been forgotten. Nothing else reports them.
+/// Lists the copies of `firebreak restore` and `rehearse` that may have been forgotten. Nothing else reports them.
 pub(super) fn check_copies(observed: &Observation) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (group, _, kind) in RestoreMethod::all().map(|method| method.kinds()[0]) {
         for copy in observed.cluster.all(group, kind).filter(|own| Scratch::of_copy(own).is_some())
         {
             let age = stored_runs::created(copy).and_then(|created| age_of(created, observed.now));
-            let Some(age) = age.filter(|age| *age > OLD_COPY) else { continue };
             let reference = copy.reference();
-            let message = format!(
-                "{reference} is a restored copy from {} ago, and has no backups",
-                format_age(age)
-            );
+            let (what, limit) = if is_twin_name(&reference.name) {
+                ("the twin of a rehearsal", OLD_TWIN)
+            } else {
+                ("a restored copy", OLD_COPY)
+            };
+            let Some(age) = age.filter(|age| *age > limit) else { continue };
+            let message =
+                format!("{reference} is {what} from {} ago, and has no backups", format_age(age));
             let fix = Advice::run(
                 "if it is no longer needed, run",
                 command!("firebreak restore {}/{} --discard", reference.namespace, reference.name),

@@ -119,6 +119,33 @@ impl Report {
         }
     }
 
+    /// Returns the report of a rehearsal, which is that of a run on its twin. `facts` has what only a rehearsal has.
+    pub(crate) fn of_rehearsal(run: &StoredRun, facts: Value, now: Timestamp) -> Self {
+        let mut report = Self::of_run(run, now);
+        let data = &mut report.data;
+
+        // A rehearsal has no probes, so it does not list what other ones would measure.
+        data["notMeasured"] = Value::Null;
+        data["checksTitle"] = "Checks of the twin".into();
+        data["run"]["fault"] = facts["action"].clone();
+        if let Some(figures) = data["figures"].as_array_mut() {
+            figures.retain(|figure| !figure["text"].is_null());
+            for figure in figures.iter_mut().filter(|figure| figure["key"] == "recoveryTime") {
+                if facts["action"] == "Update" {
+                    figure["name"] = "Rollout time".into();
+                }
+            }
+        }
+        data["rehearsal"] = facts;
+        report
+    }
+
+    /// Returns the name and the text of each figure that was measured.
+    pub(crate) fn measured_figures(&self) -> impl Iterator<Item = (&str, &str)> {
+        let figures = self.data["figures"].as_array().into_iter().flatten();
+        figures.filter_map(|figure| figure["name"].as_str().zip(figure["text"].as_str()))
+    }
+
     pub(crate) fn of_period(period: &Period<'_>) -> Self {
         let runs = period.records.history().into_iter().map(|it| it.0);
         Self {

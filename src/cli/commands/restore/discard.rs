@@ -6,12 +6,14 @@ use anyhow::{anyhow, bail};
 use tokio::time::{Instant, sleep};
 
 use super::Restorer;
+use crate::api::experiment::RUN_LABEL;
 use crate::api::experiment::restore::RestoreMethod;
 use crate::base::advice::{Advice, command};
 use crate::base::calendar::format_duration;
 use crate::cli::inputs::session::Stop;
 use crate::cluster::k8s::database_records::volume_ref;
 use crate::cluster::k8s::dynamic::named_ref;
+use crate::model::inventory::SCRATCH_PREFIX;
 use crate::recover::Scratch;
 
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
@@ -43,6 +45,23 @@ impl Restorer<'_, '_> {
                 Err(error) => unread = Some(error),
             }
         }
+
+        // A command that was killed may have created only the copy's network policies.
+        if let Some(uid) = name.strip_prefix(SCRATCH_PREFIX) {
+            let copy = Scratch { namespace, run: None, uid };
+            let client = &self.session.client;
+            let policies = client.policies_of_scratch(copy).await.unwrap_or_default();
+            if !policies.is_empty()
+                && unread.is_none()
+                && policies.iter().all(|policy| policy.label(RUN_LABEL).is_none())
+            {
+                for policy in &policies {
+                    client.delete_scratch(copy, policy).await?;
+                }
+                return self.session.say(&format!("The copy {name} is discarded."));
+            }
+        }
+
         match unread {
             Some(error) => bail!(
                 "found no copy {namespace}/{name} among the kinds that could be read: {error}"
@@ -52,7 +71,7 @@ impl Restorer<'_, '_> {
     }
 
     /// Deletes the objects of a copy, and waits until its pods and claims are gone.
-    pub(super) async fn discard(
+    pub(in crate::cli::commands) async fn discard(
         &self,
         copy: Scratch<'_>,
         method: RestoreMethod,

@@ -22,15 +22,15 @@ use crate::recover::target::Target;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 
-pub(super) struct Restored {
+pub(in crate::cli::commands) struct Restored {
     /// `None` for a Job without a server.
     pub(super) server: Option<Server>,
     pub(super) took: Duration,
     pub(super) replay: Replay,
 }
 
-pub(super) struct Failure {
-    pub(super) ending: Ending,
+pub(in crate::cli::commands) struct Failure {
+    pub(in crate::cli::commands) ending: Ending,
     pub(super) last_transaction: Option<Timestamp>,
 }
 
@@ -137,7 +137,7 @@ impl Restorer<'_, '_> {
     }
 
     /// Restores a plan, and prints one line for each change of state.
-    pub(super) async fn follow(
+    pub(in crate::cli::commands) async fn follow(
         &self,
         original: &Original<'_>,
         plan: &mut Plan,

@@ -5,12 +5,12 @@
 //! `next_steps` and `drill` go on from there, and `discard` deletes a copy. Only `tables` writes to the original.
 
 mod target;
-mod server;
-mod original;
+pub(super) mod server;
+pub(super) mod original;
 mod reach;
-mod plan_text;
+pub(super) mod plan_text;
 mod discard;
-mod follow;
+pub(super) mod follow;
 mod tables;
 mod next_steps;
 mod drill;
@@ -95,14 +95,38 @@ fn parse_new_name(text: &str) -> Result<String, &'static str> {
 }
 
 /// One run of the command.
-struct Restorer<'r, 'o> {
-    args: &'r RestoreArgs,
-    session: &'r Session<'o>,
-    namespace: &'r str,
-    now: Timestamp,
+pub(super) struct Restorer<'r, 'o> {
+    pub(super) args: &'r RestoreArgs,
+    pub(super) session: &'r Session<'o>,
+    pub(super) namespace: &'r str,
+    pub(super) now: Timestamp,
 }
 
 impl RestoreArgs {
+    /// Returns the arguments of a plain `--drill`. Like a twin, its copy is used once, and no later run continues with it.
+    pub(super) fn of_drill(
+        database: (String, String),
+        live: &LiveClusterArgs,
+        timeout: Duration,
+    ) -> Self {
+        Self {
+            database,
+            namespace: None,
+            live: live.clone(),
+            to: None,
+            backup: None,
+            table: Vec::new(),
+            beside: false,
+            inner_database: None,
+            new_database: None,
+            drill: Some(None),
+            discard: false,
+            dry_run: false,
+            yes: true,
+            timeout,
+        }
+    }
+
     pub(crate) fn run(&self, out: &mut dyn Write) -> anyhow::Result<Outcome> {
         let database =
             with_namespace(self.database.clone(), self.namespace.as_deref(), &self.live)?;
@@ -187,7 +211,7 @@ impl Restorer<'_, '_> {
         }
     }
 
-    fn request<'q>(&'q self, original: &'q Original<'_>, target: Target) -> Request<'q> {
+    pub(super) fn request<'q>(&'q self, original: &'q Original<'_>, target: Target) -> Request<'q> {
         let purpose = match (&self.args.new_database, &self.args.drill) {
             (Some(name), _) => Purpose::NewDatabase(name),
             (None, Some(_)) => Purpose::Drill,
@@ -222,7 +246,7 @@ impl Restorer<'_, '_> {
     }
 
     /// Returns this command with other options.
-    fn command(&self, name: &str, options: &Command) -> String {
+    pub(super) fn command(&self, name: &str, options: &Command) -> String {
         self.session.line(
             &command!("firebreak restore {}/{}", self.namespace, name).append(options.clone()),
         )

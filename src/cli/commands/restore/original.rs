@@ -23,13 +23,13 @@ use crate::recover::dumps::default_drill;
 use crate::recover::plan::Surroundings;
 use crate::run::sanctioned::CompiledExperiment;
 
-pub(super) struct Original<'o> {
-    pub(super) inventory: &'o Inventory,
-    pub(super) database: Assessment<'o>,
+pub(in crate::cli::commands) struct Original<'o> {
+    pub(in crate::cli::commands) inventory: &'o Inventory,
+    pub(in crate::cli::commands) database: Assessment<'o>,
     pub(super) method: RestoreMethod,
     /// The settings and checks of its drill.
     pub(super) drill: RestoreSpec,
-    pub(super) surroundings: Surroundings,
+    pub(in crate::cli::commands) surroundings: Surroundings,
 }
 
 impl Original<'_> {
@@ -128,7 +128,7 @@ fn unsupported(database: Assessment<'_>, destination: &Destination) -> Stop {
 }
 
 impl Restorer<'_, '_> {
-    pub(super) async fn original<'o>(
+    pub(in crate::cli::commands) async fn original<'o>(
         &self,
         inventory: &'o Inventory,
     ) -> anyhow::Result<Original<'o>> {

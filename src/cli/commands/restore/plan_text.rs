@@ -14,7 +14,10 @@ use crate::recover::plan::Plan;
 use crate::recover::target::Target;
 
 /// Returns the manifests of a plan as YAML, after a description as its comment.
-pub(super) fn manifests_after(description: &str, plan: &Plan) -> anyhow::Result<String> {
+pub(in crate::cli::commands) fn manifests_after(
+    description: &str,
+    plan: &Plan,
+) -> anyhow::Result<String> {
     let comment = |line: &str| format!("# {}", escape_to_one_line(line));
     let mut lines: Vec<String> = description.lines().map(comment).collect();
 

@@ -35,7 +35,7 @@ const APPLICATION_DATABASE: &str =
     "v POSTGRES_DB POSTGRES_DATABASE POSTGRESQL_DATABASE MYSQL_DATABASE POSTGRES_USER || true";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Engine {
+pub(in crate::cli::commands) enum Engine {
     /// PostgreSQL under an operator, which lets its own system user in.
     OperatedPostgres,
     Postgres,
@@ -43,10 +43,10 @@ pub(super) enum Engine {
 }
 
 /// A container that runs a database.
-pub(super) struct Server {
-    pub(super) pod: String,
-    pub(super) container: String,
-    pub(super) engine: Engine,
+pub(in crate::cli::commands) struct Server {
+    pub(in crate::cli::commands) pod: String,
+    pub(in crate::cli::commands) container: String,
+    pub(in crate::cli::commands) engine: Engine,
 }
 
 /// What a program has printed.
@@ -217,7 +217,7 @@ impl Restorer<'_, '_> {
     }
 
     /// Returns what a query prints, and fails if it does.
-    pub(super) async fn select(
+    pub(in crate::cli::commands) async fn select(
         &self,
         server: &Server,
         database: &str,

@@ -11,6 +11,7 @@ use crate::guard::policy::violation::quantity;
 use crate::guard::policy::{Reason, Violation};
 use crate::model::assessment::Assessment;
 use crate::model::inventory::{Database, Pod, PodId, Quorum, ROLE_LABEL, Writer};
+use crate::operators::DatabaseOperator;
 
 /// A reachable database and the policy's database limits.
 #[derive(Clone, Copy)]
@@ -160,12 +161,16 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
             db.reached.group
         ),
     };
-    Violation {
-        measured,
-        permitted: "Never".to_owned(),
-        message,
-        ..db.spare_primary_violation(Reason::PrimaryAtRisk, "database.primary")
+
+    let mut violation = db.spare_primary_violation(Reason::PrimaryAtRisk, "database.primary");
+    let can_be_aimed = db.context.case.request.target.group == "chaos-mesh.org"
+        && !["Schedule", "Workflow"].contains(&db.context.case.request.target.kind.as_str());
+    if can_be_aimed && DatabaseOperator::twin_of(db.reached.group).is_some() {
+        let rehearsal = command!("firebreak rehearse -f FILE");
+        violation.remedy =
+            violation.remedy.next(advice!["or try it on a twin of the database, with ", rehearsal]);
     }
+    Violation { measured, permitted: "Never".to_owned(), message, ..violation }
 }
 
 fn pod_names(db: DatabaseContext<'_>, pods: &[PodId]) -> String {

@@ -21,12 +21,20 @@ pub(crate) const SCRATCH_PREFIX: &str = "restore-";
 /// Number of UID characters in the name of a scratch database. Percona allows 22 characters in all.
 pub(crate) const SCRATCH_UID_LEN: usize = 12;
 
+/// Start of the ID of a rehearsal's twin, and so of the rest of its name.
+pub(crate) const TWIN_PREFIX: &str = "twin";
+
 /// Annotation of a RestoreTest whose drill had no assertion, probe or server.
 pub(crate) const UNCHECKED_ANNOTATION: &str = "firebreak.dev/data-unchecked";
 
 pub(crate) fn is_scratch_name(name: &str) -> bool {
     let uid = name.strip_prefix(SCRATCH_PREFIX).unwrap_or_default();
-    uid.len() == SCRATCH_UID_LEN && uid.bytes().all(|byte| byte.is_ascii_hexdigit())
+    let digits = uid.strip_prefix(TWIN_PREFIX).unwrap_or(uid);
+    uid.len() == SCRATCH_UID_LEN && digits.bytes().all(|byte| byte.is_ascii_hexdigit())
+}
+
+pub(crate) fn is_twin_name(name: &str) -> bool {
+    is_scratch_name(name) && name[SCRATCH_PREFIX.len()..].starts_with(TWIN_PREFIX)
 }
 
 /// The object that represents a database: its operator's custom resource, or else its workload.

@@ -15,7 +15,7 @@ use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::workload::{ANNOTATION_PREFIX, controller};
 use crate::model::inventory::{
     Database, DatabaseIdentity, Group, Labels, LogArchive, Pod, PodId, RESTORE_DRILL_LABEL,
-    is_scratch_name,
+    SCRATCH_PREFIX, is_scratch_name,
 };
 use crate::operators::DatabaseOperator;
 
@@ -178,7 +178,9 @@ impl Family {
 /// Whether a drill has created the database. While its pods shut down, only the name is left to show that.
 fn is_scratch(evidence: &Evidence<'_>) -> bool {
     if let Some(resource) = evidence.resource {
-        return resource.label(RESTORE_DRILL_LABEL).is_some();
+        // Any user can set the label, but a database cannot be renamed.
+        return resource.label(RESTORE_DRILL_LABEL).is_some()
+            && evidence.name.starts_with(SCRATCH_PREFIX);
     }
     let is_terminating =
         |id: &PodId| evidence.pods.get(id.position()).is_some_and(Pod::is_terminating);

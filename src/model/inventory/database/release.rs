@@ -17,8 +17,8 @@ use crate::model::inventory::profile::Evaluator;
 use crate::model::inventory::profile::facts::ProfileContext;
 use crate::model::inventory::profile::groups::ProfileMatch;
 use crate::model::inventory::{
-    Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL, Writer,
-    to_u32,
+    Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL,
+    SCRATCH_PREFIX, Writer, to_u32,
 };
 
 /// One workload of a database, and the reason it was detected as such.
@@ -166,7 +166,8 @@ impl<'s> DatabaseRelease<'s> {
                 ANNOTATION_PREFIX,
             ),
             login: None,
-            is_scratch: !set.label(RESTORE_DRILL_LABEL).is_empty(),
+            is_scratch: !set.label(RESTORE_DRILL_LABEL).is_empty()
+                && set.owner.name.starts_with(SCRATCH_PREFIX),
             members,
         })
     }

@@ -1,0 +1,316 @@
+"""`firebreak rehearse` on the real operators.
+
+Each change is first rehearsed, and then applied to the original. The witnesses are the original's servers, its client,
+its archive and the audit log.
+"""
+
+import json
+import re
+import subprocess
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+
+import pytest
+
+from conformance.cluster import CHAOS_MESH, Cluster
+from conformance.drills import storage
+from conformance.operators.database import NAME, SIZE
+from conformance.operators.postgres import Postgres
+from conformance.operators.stage import Stage, staged, tools_of
+from conformance.operators.system import cpu_request
+from conformance.operators.systems.cloudnative_pg import CloudNativePG
+from conformance.operators.systems.crunchy import Crunchy
+from harness import client, programs
+from harness.advice import COMMAND
+from harness.node import Object
+from harness.results import Results
+from harness.system import CommandError, attempt, run, until
+
+# The next major version of PostgreSQL, without the extension hstore.
+NEXT_MAJOR_IMAGE = "postgresql:16.10"
+TWIN = re.compile(r"restore-twin[0-9a-f]{8}")
+LEFTOVER_KINDS = "pods,persistentvolumeclaims,services,networkpolicies,jobs,statefulsets"
+# Longer than any restart or switchover of this database.
+HARM_SECONDS = 45
+REJECT_ALL = ["host all all all reject"]
+
+
+@dataclass(frozen=True)
+class Change:
+    name: str
+    # A merge patch for the manifest's spec. For Crunchy, `instances` is merged into its only instance set.
+    patch: Object
+    # A part of the server's error, if the change is harmful.
+    error: str = ""
+
+
+def patroni(settings: Object) -> Object:
+    return {"patroni": {"dynamicConfiguration": settings}}
+
+
+CHANGES: dict[type[Postgres], list[Change]] = {
+    CloudNativePG: [
+        Change("reload", {"postgresql": {"parameters": {"work_mem": "12MB"}}}),
+        Change("restart", {"postgresql": {"parameters": {"max_connections": "120"}}}),
+        Change("resources", {"resources": cpu_request("90m")}),
+        Change("synchronous", {"postgresql": {"synchronous": {"method": "any", "number": 1}}}),
+        Change("added-library", {"postgresql": {"shared_preload_libraries": ["passwordcheck"]}}),
+        Change("missing-library", {"postgresql": {"shared_preload_libraries": ["absent"]}}, "could not access file"),
+        Change("pg-hba", {"postgresql": {"pg_hba": REJECT_ALL}}, "pg_hba.conf rejects"),
+        Change("major-upgrade", {"imageName": NEXT_MAJOR_IMAGE}, "loadable libraries"),
+    ],
+    Crunchy: [
+        Change("reload", {"config": {"parameters": {"work_mem": "12MB"}}}),
+        Change("restart", {"config": {"parameters": {"max_connections": 120}}}),
+        Change("resources", {"instances": {"resources": cpu_request("90m")}}),
+        Change("synchronous", patroni({"synchronous_mode": True})),
+        Change("added-library", {"config": {"parameters": {"shared_preload_libraries": "passwordcheck"}}}),
+        Change(
+            "missing-library",
+            {"config": {"parameters": {"shared_preload_libraries": "absent"}}},
+            "could not access file",
+        ),
+        Change("pg-hba", patroni({"postgresql": {"pg_hba": REJECT_ALL}}), "pg_hba.conf rejects"),
+        Change("read-only", {"config": {"parameters": {"default_transaction_read_only": "on"}}}, "read-only"),
+    ],
+}
+ADAPTERS = [
+    pytest.param(
+        adapter,
+        id=adapter.name,
+        marks=[pytest.mark.tools(*tools_of(adapter)), pytest.mark.unit(f"rehearsal-{adapter.name}")],
+    )
+    for adapter in CHANGES
+]
+
+
+@pytest.fixture(scope="module", params=ADAPTERS)
+def backed_up(request: pytest.FixtureRequest, cluster: Cluster) -> Iterator[Stage]:
+    with staged(request.param, cluster) as stage:
+        system = stage.system
+        assert isinstance(system, Postgres)
+        system.sql(system.primary(), "CREATE EXTENSION IF NOT EXISTS hstore")
+        system.start_backup()
+        until("a backup", lambda: stage.backups()["backedUp"], timeout=300, interval=3)
+        system.sql(system.primary(), "SELECT pg_switch_wal()")
+        yield stage
+
+
+@pytest.fixture
+def stage(backed_up: Stage) -> Stage:
+    backed_up.settle()
+    backed_up.add_volumes(SIZE + 1)
+    return backed_up
+
+
+def merged(base: Object, patch: Object) -> Object:
+    result = dict(base)
+    for key, value in patch.items():
+        if isinstance(value, dict) and isinstance(base.get(key), list):
+            result[key] = [merged(base[key][0], value)]
+        elif isinstance(value, dict):
+            result[key] = merged(base.get(key, {}), value)
+        else:
+            result[key] = value
+    return result
+
+
+def last_applied(stage: Stage) -> Object:
+    annotations = stage.system.get(stage.system.resource, NAME)["metadata"]["annotations"]
+    return dict(json.loads(annotations["kubectl.kubernetes.io/last-applied-configuration"]))
+
+
+def command(stage: Stage, *arguments: str) -> list[str]:
+    return [*stage.cluster.enter, str(programs.current()), "rehearse", f"--namespace={stage.namespace}", *arguments]
+
+
+def leftovers(stage: Stage) -> list[str]:
+    names = stage.system.kubectl("get", f"{stage.system.resource},{LEFTOVER_KINDS}", "--output=name")
+    return [name for name in names.split() if TWIN.search(name)]
+
+
+@contextmanager
+def unnoticed(stage: Stage) -> Iterator[None]:
+    """Checks that the original, its client and its archive see nothing of a rehearsal, and that nothing of it stays."""
+    system, since = stage.system, time.time()
+    pods, generation = system.uids(), system.get(system.resource, NAME)["metadata"]["generation"]
+    archive = storage.files(stage.cluster, system.backup_prefix())
+    assert isinstance(system, Postgres)
+    timeline = system.sql(system.primary(), "SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8)")
+    yield
+
+    until("the twin to go", lambda: not leftovers(stage), timeout=60, interval=2)
+    assert (system.uids(), system.get(system.resource, NAME)["metadata"]["generation"]) == (pods, generation)
+    assert all(write.acknowledged for write in stage.writes() if write.time > since)
+
+    # The original goes on archiving. A twin would write a history file, and the segments of a later timeline.
+    present = storage.files(stage.cluster, system.backup_prefix())
+    assert archive.items() <= present.items()
+    assert all(key.rsplit("/", 1)[-1].startswith(timeline) for key in present.keys() - archive.keys())
+
+
+def rehearse(stage: Stage, manifest: Object | None, *arguments: str) -> subprocess.CompletedProcess[str]:
+    subject = ["--filename=-"] if manifest else [NAME]
+    with unnoticed(stage):
+        started = time.time()
+        result = attempt(*command(stage, "--yes", *subject, *arguments), stdin=json.dumps(manifest), timeout=1200)
+        print(f"{result.stdout}{result.stderr}in all {time.time() - started:.0f} s")
+    return result
+
+
+def figure(output: str, name: str) -> str:
+    found = re.search(rf"^  {name}: +(.+)$", output, re.MULTILINE)
+    assert found, output
+    return found[1]
+
+
+def wait_for_harm(stage: Stage) -> str:
+    """Waits until a member has been down, or the client unserved, for longer than a rollout explains."""
+    system = stage.system
+    assert isinstance(system, Postgres)
+    first_seen: dict[str, float] = {}
+
+    def lasting_harm() -> str | None:
+        view = system.observed()
+        # A connection that is open keeps the old settings, until a pool renews it.
+        for primary in view.leaders:
+            with suppress(CommandError):
+                system.sql(
+                    primary, f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = '{system.user}'"
+                )
+        time.sleep(3)
+
+        harms = {f"{member} is down" for member in view.down}
+        if not stage.writes()[-1].acknowledged:
+            harms.add("the client cannot write")
+        for past in first_seen.keys() - harms:
+            del first_seen[past]
+        lasting = (harm for harm in harms if time.time() - first_seen.setdefault(harm, time.time()) > HARM_SECONDS)
+        return min(lasting, default=None)
+
+    return until("the harm", lasting_harm, timeout=300, interval=1)
+
+
+@pytest.mark.parametrize("index", range(8))
+def test_outcome_is_that_of_the_original(stage: Stage, results: Results, index: int) -> None:
+    system = stage.system
+    assert isinstance(system, Postgres)
+    change = CHANGES[type(system)][index]
+    before = last_applied(stage)
+    after = merged(before, {"spec": change.patch})
+
+    result = rehearse(stage, after)
+    assert result.returncode == (1 if change.error else 0)
+    verdict = next(line for line in result.stdout.splitlines() if line.startswith(("Passed (", "Failed (")))
+    assert change.error in verdict
+
+    if change.name == "major-upgrade":
+        assert "firebreak rehearse" in system.denial("apply", "--filename=-", stdin=json.dumps(after))
+        after = merged(after, {"metadata": {"annotations": {"firebreak.dev/confirm-version": "16"}}})
+    since = time.time()
+    system.apply(after)
+
+    if change.error:
+        try:
+            witnessed = wait_for_harm(stage)
+        finally:
+            system.apply(merged(before, {"metadata": {"annotations": {"firebreak.dev/confirm-version": "15"}}}))
+        # A client that holds its connection keeps the old settings.
+        stage.system.settle()
+        stage.start_client()
+    else:
+        # The operator has begun by then, if it has anything to do.
+        time.sleep(20)
+        stage.assert_stored(stage.acknowledged(since), stage.settle().members)
+        witnessed = f"works; downtime {client.downtime(stage.writes(), since, time.time()):.1f} s"
+    results.add(f"{system.name}: {change.name}", f"{verdict}; downtime {figure(result.stdout, 'Downtime')}", witnessed)
+
+
+def chaos(stage: Stage, kind: str, spec: Object) -> Object:
+    metadata = {"name": "forbidden", "namespace": stage.namespace}
+    return {"apiVersion": "chaos-mesh.org/v1alpha1", "kind": kind, "metadata": metadata, "spec": spec}
+
+
+def pods(stage: Stage, names: set[str]) -> Object:
+    return {"mode": "all", "selector": {"pods": {stage.namespace: sorted(names)}}}
+
+
+def test_kill_of_all_members(stage: Stage, results: Results) -> None:
+    result = rehearse(stage, None)
+
+    assert result.returncode == 0
+    assert figure(result.stdout, "Data lost").startswith("0 of ")
+    assert figure(result.stdout, "Downtime") != "0s"
+    results.add(f"{stage.system.name}: all members", figure(result.stdout, "Downtime"), "the original saw nothing")
+
+
+@pytest.mark.tools(CHAOS_MESH)
+@pytest.mark.parametrize("fault", ["kill", "partition"])
+def test_forbidden_chaos(stage: Stage, results: Results, fault: str) -> None:
+    view = stage.system.observed()
+    if fault == "kill":
+        # This selects the whole namespace, so it would match both the original and the twin.
+        spec: Object = {"action": "pod-kill", "mode": "one", "selector": {"namespaces": [stage.namespace]}}
+        manifest = chaos(stage, "PodChaos", spec)
+    else:
+        spec = {"action": "partition", "direction": "both", "duration": "30s"}
+        spec |= pods(stage, view.leaders) | {"target": pods(stage, view.members - view.leaders)}
+        manifest = chaos(stage, "NetworkChaos", spec)
+    denial = stage.system.denial("create", "--dry-run=server", "--filename=-", stdin=json.dumps(manifest))
+    assert "firebreak rehearse" in denial
+
+    result = rehearse(stage, manifest)
+    # Replication is asynchronous, so a failover may rightly lose writes.
+    verdict = re.search(r"^(Passed \(Recovered\)|Failed \(WritesLost\)).*", result.stdout, re.MULTILINE)
+    assert verdict
+    assert "of the primary" in result.stdout
+    results.add(f"{stage.system.name}: {fault}", verdict[0], "the original saw nothing")
+
+
+def test_change_that_names_the_archive_does_not_reach_the_twin(stage: Stage) -> None:
+    live = stage.system.get(stage.system.resource, NAME)["spec"]
+    if isinstance(stage.system, CloudNativePG):
+        store = live["backup"]["barmanObjectStore"] | {"serverName": NAME}
+        patch: Object = {"backup": {"barmanObjectStore": store}, "postgresql": {"parameters": {"work_mem": "3MB"}}}
+    else:
+        settings = merged(live["backups"], {"pgbackrest": {"global": {"archive-timeout": "70"}}})
+        patch = {"backups": settings, "config": {"parameters": {"work_mem": "3MB"}}}
+
+    result = rehearse(stage, merged(last_applied(stage), {"spec": patch}))
+    assert result.returncode == 1
+    assert "Inconclusive (PartlyTried)" in result.stdout
+
+
+def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:
+    system = stage.system
+    system.kubectl("create", "quota", "full", f"--hard=persistentvolumeclaims={SIZE + 2}")
+    try:
+        until("the quota's status", lambda: system.get("quota", "full").get("status"))
+        result = rehearse(stage, None)
+    finally:
+        system.kubectl("delete", "quota", "full")
+
+    assert result.returncode == 1
+    assert "persistentvolumeclaims of the ResourceQuota full" in result.stdout
+    assert not TWIN.search(result.stdout)
+
+
+@pytest.mark.parametrize("step", ["created ", "its client has not written", "injecting "])
+def test_printed_command_discards_the_twin_of_a_killed_rehearsal(stage: Stage, step: str) -> None:
+    with unnoticed(stage):
+        output = ""
+        with subprocess.Popen(command(stage, "--yes", NAME), stdout=subprocess.PIPE, text=True) as process:
+            assert process.stdout
+            while step not in output:
+                line = process.stdout.readline()
+                assert line, output
+                output += line
+            # The command that enters the node has started firebreak as its child.
+            attempt("pkill", "--signal=KILL", f"--parent={process.pid}")
+            process.kill()
+
+        assert leftovers(stage)
+        [discard] = COMMAND.findall(output)
+        run(*stage.cluster.enter, programs.current(), *discard.split()[1:])
