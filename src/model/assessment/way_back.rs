@@ -34,7 +34,7 @@ pub(crate) struct Remnants<'r> {
     /// The member that the user wants to start from.
     pub(crate) chosen: Option<&'r str>,
     pub(crate) missing: BTreeSet<Need>,
-    /// Whether its system has ever run in firebreak's tests.
+    /// Whether its system has come back on its volumes in firebreak's tests.
     pub(crate) is_tested: bool,
 }
 
@@ -116,7 +116,7 @@ impl<'l> Layout<'l> {
         }
     }
 
-    /// Whether its system has ever run in firebreak's tests.
+    /// Whether its system has come back on its volumes in firebreak's tests.
     pub(crate) fn is_tested(self) -> bool {
         match self.operator {
             Some((operator, _)) => TestedSystem::of_operator(operator).has_come_back(),

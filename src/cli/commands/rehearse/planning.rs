@@ -206,7 +206,7 @@ impl<'p> Planned<'p> {
             }
             Work::Fault(fault) if fault.other_pods > 0 => {
                 self.limits.push(format!(
-                    "The file also selects {} pods that are no members, which stay as they are.",
+                    "It leaves out the selected pods that are no members ({}).",
                     fault.other_pods
                 ));
             }

@@ -163,14 +163,27 @@ fn primary_violation(db: DatabaseContext<'_>) -> Violation {
     };
 
     let mut violation = db.spare_primary_violation(Reason::PrimaryAtRisk, "database.primary");
-    let can_be_aimed = db.context.case.request.target.group == "chaos-mesh.org"
-        && !["Schedule", "Workflow"].contains(&db.context.case.request.target.kind.as_str());
-    if can_be_aimed && DatabaseOperator::twin_of(db.reached.group).is_some() {
+    if can_be_rehearsed(db) {
+        let lead = if violation.remedy.is_empty() { "select no member of it, or" } else { "or" };
         let rehearsal = command!("firebreak rehearse -f FILE");
-        violation.remedy =
-            violation.remedy.next(advice!["or try it on a twin of the database, with ", rehearsal]);
+        violation.remedy = violation.remedy.next(advice![
+            lead,
+            " try it on a twin of the database, with ",
+            rehearsal
+        ]);
     }
     Violation { measured, permitted: "Never".to_owned(), message, ..violation }
+}
+
+/// Whether the fault is one of Chaos Mesh on pods, and the database can have a twin.
+fn can_be_rehearsed(db: DatabaseContext<'_>) -> bool {
+    let target = &db.context.case.request.target;
+    let is_single_fault = target.group == "chaos-mesh.org" && target.kind.ends_with("Chaos");
+    let largest = LargestFault::on_primary(db.context, db.reached);
+
+    is_single_fault
+        && !largest.is_some_and(|fault| fault.is_node_wide(db.context))
+        && DatabaseOperator::twin_of(db.reached.group).is_some()
 }
 
 fn pod_names(db: DatabaseContext<'_>, pods: &[PodId]) -> String {
