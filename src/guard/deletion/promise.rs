@@ -56,7 +56,7 @@ impl DataLoss<'_> {
             ));
         }
         if way.is_untested() {
-            return Some("firebreak has never run with this system".to_owned());
+            return Some("no such database has come back in firebreak's tests".to_owned());
         }
         Some(match &way.start {
             Start::Undecided(None) => "it is not known which member is the primary".to_owned(),

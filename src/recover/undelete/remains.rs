@@ -279,7 +279,9 @@ impl<'r> Remains<'r> {
         } else if way.has_every_write() {
             format!("{left}, with every write up to the deletion")
         } else if way.is_untested() {
-            format!("{left}; firebreak has never run with this system, so check the last writes")
+            format!(
+                "{left}; no such database has come back in firebreak's tests, so check the last writes"
+            )
         } else if way.start == Start::Impossible {
             format!("{left}; no member has all of its own")
         } else {
