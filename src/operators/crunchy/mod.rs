@@ -128,7 +128,10 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         instance_sets: Some(instance_sets::INSTANCE_SETS),
         deletes_repositories: |_| true,
         // A new status has no record of what these have triggered, so the operator would do that again.
-        transient_annotations: &["postgres-operator.crunchydata.com/pgbackrest-", "postgres-operator.crunchydata.com/trigger-switchover"],
+        transient_annotations: &[
+            "postgres-operator.crunchydata.com/pgbackrest-",
+            "postgres-operator.crunchydata.com/trigger-switchover",
+        ],
         restart: undelete::RESTART,
         ..DataFacts::NONE
     },

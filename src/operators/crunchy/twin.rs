@@ -4,10 +4,10 @@ use serde_json::{Value, json};
 
 use super::drill::instance;
 use crate::base::object::Object;
+use crate::recover::Restore;
 use crate::recover::fields::{items, merged, pick};
 use crate::recover::postgres::{LIBRARIES, libraries_with, listed_libraries, parameters};
 use crate::recover::twin::{MARKER_PARAMETER, Twin, Unfinished};
-use crate::recover::Restore;
 
 pub(super) const TWIN: Twin = Twin {
     fields: &[
@@ -92,7 +92,8 @@ fn unfinished(cluster: &Object, _: &[&Object], _: bool) -> Option<Unfinished> {
         return Some(Unfinished::InProgress("the operator has not seen the change".to_owned()));
     }
 
-    let outdated = items(&status["instances"]).find(|set| set["updatedReplicas"] != set["replicas"])?;
+    let outdated =
+        items(&status["instances"]).find(|set| set["updatedReplicas"] != set["replicas"])?;
     Some(Unfinished::InProgress(format!(
         "the operator is replacing the members of the instance set {}",
         outdated["name"].as_str().unwrap_or_default()

@@ -109,7 +109,10 @@ fn database(evidence: &Evidence<'_>) -> Database {
         standbys: standbys(evidence, &primaries),
         quorum: Quorum::Majority(votes(evidence)),
         writer: writer(evidence, primaries),
-        replication: Replication { reported_faults: unreachable(evidence), ..Replication::default() },
+        replication: Replication {
+            reported_faults: unreachable(evidence),
+            ..Replication::default()
+        },
         ..base
     }
 }
