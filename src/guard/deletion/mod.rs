@@ -27,7 +27,7 @@ use crate::model::assessment::{Loss, WayBack};
 use crate::model::inventory::owner_kinds;
 use crate::model::inventory::{
     DataVolume, DatabaseData, Group, GroupId, Inventory, Keeping, Namespace, Need, Origin, Owner,
-    RESTORE_DRILL_LABEL,
+    is_scratch_resource,
 };
 use crate::operators::DatabaseOperator;
 pub(crate) use advice::{annotate, annotate_object, helm_rollback};
@@ -196,7 +196,7 @@ pub(crate) fn inventory_for<'i>(request: &Request, inventory: &'i Inventory) -> 
         };
         request.operation == Operation::Delete
             && DatabaseOperator::of(&reference.group).is_some_and(|own| own.kind == reference.kind)
-            && old.label(RESTORE_DRILL_LABEL).is_none()
+            && !is_scratch_resource(old)
             && !is_cached()
     });
     match deleted {

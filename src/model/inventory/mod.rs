@@ -27,7 +27,8 @@ pub(crate) use backups::restore_point::{
 pub(crate) use backups::restore_test::DatabaseIdentity;
 pub(crate) use backups::restore_test::{
     Drills, FailedDrill, PassedDrill, RESTORE_DRILL_LABEL, RESTORE_TEST, SCRATCH_PREFIX,
-    SCRATCH_UID_LEN, TWIN_PREFIX, UNCHECKED_ANNOTATION, is_scratch_name, is_twin_name,
+    SCRATCH_UID_LEN, TWIN_PREFIX, UNCHECKED_ANNOTATION, is_scratch_name, is_scratch_resource,
+    is_twin_name,
 };
 pub(crate) use backups::store::BackupStore;
 pub(crate) use backups::volumes::{CopyKind, CopyRole, DataVolumes};

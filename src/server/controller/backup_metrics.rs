@@ -167,7 +167,7 @@ mod tests {
         let objects = [
             mongodb("orders", &json!({})),
             mongodb("new", &json!({})),
-            mongodb("scratch", &json!({"firebreak.dev/restore-drill": "run"})),
+            mongodb("restore-0123456789ab", &json!({"firebreak.dev/restore-drill": "run"})),
             json!({"apiVersion": "psmdb.percona.com/v1", "kind": "PerconaServerMongoDBBackup",
                 "metadata": {"name": "night", "namespace": "db"}, "spec": {"clusterName": "orders"},
                 "status": {"state": "ready", "completed": "1970-01-01T00:01:00Z",

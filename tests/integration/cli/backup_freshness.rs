@@ -388,10 +388,11 @@ fn crunchy_initial_backup_counts_and_one_in_a_former_repository_does_not() {
 
 #[test]
 fn restore_into_a_scratch_database_leaves_the_source_alone() {
-    let scratch = json!({"name": "scratch", "labels": {"firebreak.dev/restore-drill": "run"}});
+    let name = "restore-0123456789ab";
+    let scratch = json!({"name": name, "labels": {"firebreak.dev/restore-drill": "run"}});
     let restore = |state| {
         let restore = operation(PXC, "Restore", RECENTLY, &json!({"state": state}));
-        merged(restore, &json!({"spec": {"pxcCluster": "scratch"}}))
+        merged(restore, &json!({"spec": {"pxcCluster": name}}))
     };
     let job = |status: Value| {
         let job = named_shop("batch/v1", "Job", &json!({}), &status);

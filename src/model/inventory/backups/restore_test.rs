@@ -33,6 +33,13 @@ pub(crate) fn is_scratch_name(name: &str) -> bool {
     uid.len() == SCRATCH_UID_LEN && digits.bytes().all(|byte| byte.is_ascii_hexdigit())
 }
 
+/// Whether `resource` is the database of a drill, a restore or a rehearsal. The label is not enough:
+/// any user can set it, but nobody can rename a database.
+pub(crate) fn is_scratch_resource(resource: &Object) -> bool {
+    resource.label(RESTORE_DRILL_LABEL).is_some()
+        && resource.reference().name.starts_with(SCRATCH_PREFIX)
+}
+
 pub(crate) fn is_twin_name(name: &str) -> bool {
     is_scratch_name(name) && name[SCRATCH_PREFIX.len()..].starts_with(TWIN_PREFIX)
 }

@@ -14,8 +14,8 @@ use crate::model::inventory::cache::unlistable::assume_worst_case;
 use crate::model::inventory::cache::world::{World, namespace};
 use crate::model::inventory::objects::workload::{ANNOTATION_PREFIX, controller};
 use crate::model::inventory::{
-    Database, DatabaseIdentity, Group, Labels, LogArchive, Pod, PodId, RESTORE_DRILL_LABEL,
-    SCRATCH_PREFIX, is_scratch_name,
+    Database, DatabaseIdentity, Group, Labels, LogArchive, Pod, PodId, is_scratch_name,
+    is_scratch_resource,
 };
 use crate::operators::DatabaseOperator;
 
@@ -178,9 +178,7 @@ impl Family {
 /// Whether a drill has created the database. While its pods shut down, only the name is left to show that.
 fn is_scratch(evidence: &Evidence<'_>) -> bool {
     if let Some(resource) = evidence.resource {
-        // Any user can set the label, but a database cannot be renamed.
-        return resource.label(RESTORE_DRILL_LABEL).is_some()
-            && evidence.name.starts_with(SCRATCH_PREFIX);
+        return is_scratch_resource(resource);
     }
     let is_terminating =
         |id: &PodId| evidence.pods.get(id.position()).is_some_and(Pod::is_terminating);

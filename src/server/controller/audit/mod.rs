@@ -38,7 +38,7 @@ use crate::cluster::k8s::changes::Changes;
 use crate::cluster::k8s::stored_runs::list_experiments;
 use crate::cluster::k8s::view::ViewSource;
 use crate::guard::policy::Violation;
-use crate::model::inventory::RESTORE_DRILL_LABEL;
+use crate::model::inventory::is_scratch_resource;
 use status::LastAudit;
 use sync::DesiredReports;
 
@@ -234,7 +234,7 @@ impl Auditor {
             }
             None => desired.partial = true,
         }
-        let is_scratch = |it: &Object| is_database(it) && it.label(RESTORE_DRILL_LABEL).is_some();
+        let is_scratch = |it: &Object| is_database(it) && is_scratch_resource(it);
         subjects.retain(|(object, _)| !object.is_terminating() && !is_scratch(object));
         Ok(subjects)
     }

@@ -253,6 +253,9 @@ fn other_volumes_and_scratch_instances_are_not_judged() {
         &world.clone().with("Cluster", "orders", &label).delete("Cluster", "orders"),
         "all data",
     );
+    let not_yet_cached = in_shop(CNPG, "Cluster", "invoices", &label);
+    assert_denied(&world.judge(&deletion(&not_yet_cached)), "all data");
+
     let scratch = in_shop(CNPG, "Cluster", "restore-0123456789ab", &label);
     assert!(world.judge(&deletion(&scratch)).passed.is_some());
     assert!(world.and(scratch.clone()).judge(&deletion(&scratch)).passed.is_some());
