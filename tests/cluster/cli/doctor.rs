@@ -65,7 +65,9 @@ pub(crate) fn findings_follow_the_installation_and_nothing_is_stored(cluster: &T
 
     cluster.kubectl(&[&["delete"], &policy[..]].concat()).succeeds();
     // The stored baseline protects nothing here, and still aborts chaos on a breach.
-    expect(&flags, 1, &[("Databases", "Warning"), ("Stops", "Problem")]);
+    let report = expect(&flags, 1, &[("Stops", "Problem")]).to_string();
+    assert!(report.contains("baseline (Deny) protects nothing that runs now"), "{report}");
+    assert!(report.contains("`onBreach: Abort` in policy baseline needs"), "{report}");
 
     guarded.guards.all.clear();
     expect(&flags, 1, &[("Webhook", "Problem"), ("Deletions", "Problem")]);
