@@ -24,7 +24,7 @@
   level: Real
   version: 6.0.3
   ran: >-
-    Every step of the operators' scenario. Restore drills, restores to a time, the protection of its keys, and the verdict on a restore that is out of reach.
+    Every step of the operators' scenario but the last. Restore drills, restores to a time, the protection of its keys, and the verdict on a restore that is out of reach.
   notRun: >-
     Repositories on a volume, and a restore to a time before an `undelete`. The default probe ran only for a user with a schema of its own name.
 - name: mariadb-operator
