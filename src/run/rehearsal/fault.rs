@@ -81,10 +81,13 @@ fn read(object: &Object, inventory: &Inventory) -> Result<Experiment, String> {
     }
 
     // Litmus falls back to its labels if it misses a named pod, and a Job's commands can do anything.
-    let Some(experiment) = experiment.filter(|_| is_pinned_by_name(object)) else {
-        return Err(format!(
-            "a {kind} cannot be kept to the pods of a twin; use a kind of Chaos Mesh that selects pods, or a SanctionedExperiment with native.podDelete"
-        ));
+    let experiment = match experiment {
+        Some(experiment) if is_pinned_by_name(object) => experiment,
+        _ => {
+            return Err(format!(
+                "a {kind} cannot be kept to the pods of a twin; use a kind of Chaos Mesh that selects pods, or a SanctionedExperiment with native.podDelete"
+            ));
+        }
     };
     match experiment.refusals.first() {
         Some(refusal) => Err(refusal.to_string()),

@@ -224,7 +224,8 @@ impl Sample {
             return Some(Obstacle::waiting(format!("{name} is stopping")));
         }
 
-        let Some(server) = self.servers.get(name).filter(|_| serves(pod.value())) else {
+        let server = if serves(pod.value()) { self.servers.get(name) } else { None };
+        let Some(server) = server else {
             let statuses = &pod.value()["status"]["containerStatuses"];
             let first = &pod.value()["spec"]["containers"][0]["name"];
             let status =

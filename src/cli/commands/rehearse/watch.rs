@@ -132,9 +132,12 @@ impl<'w, 'o> Watch<'w, 'o> {
         let mut members = sample.members(self.planned.subject.twin);
         members.retain(|member| serves(member.value()));
         let queries = members.into_iter().map(async |member| {
-            let answer =
-                timeout(QUERY_TIMEOUT, self.select(member, "postgres", SERVER_QUERY)).await;
-            Some((member.reference().name.clone(), answer.ok()?.ok()?.parse().ok()?))
+            let query = self.select(member, "postgres", SERVER_QUERY);
+            let Ok(Ok(answer)) = timeout(QUERY_TIMEOUT, query).await else {
+                return None;
+            };
+            let server = answer.parse().ok()?;
+            Some((member.reference().name.clone(), server))
         });
         sample.servers = join_all(queries).await.into_iter().flatten().collect();
         Ok(sample)

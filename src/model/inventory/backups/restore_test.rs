@@ -34,7 +34,7 @@ pub(crate) fn is_scratch_name(name: &str) -> bool {
 }
 
 /// Whether `resource` is the database of a drill, a restore or a rehearsal. The label is not enough:
-/// any user can set it, but nobody can rename a database.
+/// any user can set it, but a database cannot be renamed.
 pub(crate) fn is_scratch_resource(resource: &Object) -> bool {
     resource.label(RESTORE_DRILL_LABEL).is_some()
         && resource.reference().name.starts_with(SCRATCH_PREFIX)
