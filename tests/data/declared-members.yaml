@@ -6,7 +6,7 @@
 # namespace  namespace of the database
 # selectors  labels of the whole database, and of each role or pool
 #
-# The manifests and the worlds are model-written.
+# The worlds in tests/data/operators are recorded. The other worlds and the manifests are model-written.
 ---
 name: cloudnative-pg
 world: examples/world/pg-eu.yaml
@@ -74,20 +74,20 @@ selectors:
   - {app.kubernetes.io/instance: carts, app.kubernetes.io/replset: rs0}
 ---
 name: mariadb
-world: tests/data/risks/galera-writer-is-not-a-primary/world.yaml
-namespace: shop
+world: tests/data/operators/mariadb-galera/healthy.yaml
+namespace: scenario-mariadb-galera
 selectors:
   - {app.kubernetes.io/instance: orders}
   - {app.kubernetes.io/instance: orders, k8s.mariadb.com/role: primary}
   - {app.kubernetes.io/instance: orders, k8s.mariadb.com/role: replica}
 ---
 name: chart mariadb-cluster
-world: tests/data/risks/galera-writer-is-not-a-primary/world.yaml
-namespace: shop
+world: tests/data/operators/mariadb-galera/healthy.yaml
+namespace: scenario-mariadb-galera
 manifests:
   - apiVersion: helm.toolkit.fluxcd.io/v2
     kind: HelmRelease
-    metadata: {name: orders, namespace: shop}
+    metadata: {name: orders, namespace: scenario-mariadb-galera}
     spec:
       chart: {spec: {chart: mariadb-cluster, sourceRef: {kind: HelmRepository, name: charts}}}
       values: {fullnameOverride: orders}
@@ -97,8 +97,8 @@ selectors:
   - {app.kubernetes.io/instance: orders, k8s.mariadb.com/role: replica}
 ---
 name: crunchy
-world: tests/spec/databases/crunchy.md
-namespace: db
+world: tests/data/operators/crunchy/healthy.yaml
+namespace: scenario-crunchy
 selectors:
   - {postgres-operator.crunchydata.com/data: postgres}
   - {postgres-operator.crunchydata.com/data: postgres, postgres-operator.crunchydata.com/role: master}
@@ -128,8 +128,8 @@ selectors:
   - {postgres-operator.crunchydata.com/data: postgres, postgres-operator.crunchydata.com/role: replica}
 ---
 name: zalando
-world: tests/spec/databases/zalando.md
-namespace: db
+world: tests/data/operators/zalando/healthy.yaml
+namespace: scenario-zalando
 selectors:
   - {application: spilo}
   - {application: spilo, spilo-role: master}

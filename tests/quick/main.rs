@@ -14,6 +14,7 @@
 #[allow(dead_code, unused_imports, reason = "some helpers serve only the integration tests")]
 #[path = "../support"]
 mod support {
+    pub(crate) mod case;
     pub(crate) mod command;
     pub(crate) mod examples;
     pub(crate) mod fake_api;

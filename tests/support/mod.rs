@@ -1,5 +1,6 @@
 //! Helpers that several groups of tests share.
 
+pub(crate) mod case;
 pub(crate) mod command;
 pub(crate) mod examples;
 pub(crate) mod fake_api;

@@ -15,6 +15,8 @@ use super::command::TempDir;
 use super::objects::{blast_radius_policy, list_of, to_objects, yaml_documents};
 use super::source::{root, source, sources};
 
+const RECORDINGS: &str = "tests/data/operators";
+
 /// The objects of a cluster, its policies among them.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct World {
@@ -53,6 +55,15 @@ impl World {
     pub(crate) fn load(path: &str) -> Self {
         let files = if root().join(path).is_dir() { sources(path) } else { vec![source(path)] };
         Self::new(files.iter().flat_map(|file| Self::from_yaml(&file.text).objects))
+    }
+
+    /// Returns the objects of a real operator in a state such as `zalando/healthy`. They are moved
+    /// to `namespace`, because each recording has a namespace of its own.
+    pub(crate) fn recorded(state: &str, namespace: &str) -> Self {
+        let witness = witness(state);
+        let (original, _) = witness["database"].as_str().unwrap().split_once('/').unwrap();
+        let text = source(&format!("{RECORDINGS}/{state}.yaml")).text;
+        Self::from_yaml(&text.replace(original, namespace))
     }
 
     /// Returns the cluster of the examples, which has no policies.
@@ -178,6 +189,18 @@ impl World {
 fn is(object: &Value, kind: &str, prefix: &str) -> bool {
     let name = object["metadata"]["name"].as_str().unwrap_or_default();
     object["kind"] == kind && name.starts_with(prefix)
+}
+
+/// Returns the time at which a state of [`World::recorded`] was recorded.
+pub(crate) fn recording_time(state: &str) -> String {
+    witness(state)["time"].as_str().unwrap().to_owned()
+}
+
+fn witness(state: &str) -> Value {
+    let (system, name) = state.split_once('/').unwrap();
+    let text = source(&format!("{RECORDINGS}/{system}/witness.json")).text;
+    let states: Value = serde_json::from_str(&text).unwrap();
+    states.get(name).unwrap_or_else(|| panic!("{state} was not recorded")).clone()
 }
 
 /// The error with which [`with_unlistable`] fails a list.

@@ -11,6 +11,7 @@ use firebreak::model::inventory::trim_for_recording;
 use serde_json::Value;
 
 use crate::server::webhook::record::{recording_in, send_and_record, view};
+use crate::support::case::Case;
 use crate::support::command::TempDir;
 use crate::support::fake_api::LiveCluster;
 use crate::support::objects::yaml_stream;
@@ -18,7 +19,7 @@ use crate::support::planted::Markers;
 use crate::support::read_only::read_only_api;
 use crate::support::seeds::seeds;
 use crate::support::shop::assert_output;
-use crate::support::source::{root, source, sources};
+use crate::support::source::{source, sources};
 use crate::support::world::World;
 
 /// The commands that print something about the objects of a cluster.
@@ -149,15 +150,16 @@ async fn snapshot_is_readable_only_by_its_owner() {
     }
 }
 
-/// Returns the test worlds, each with the directory of its file.
-fn test_worlds() -> Vec<(String, World)> {
-    let mut worlds = vec![("examples/databases".to_owned(), World::example())];
+/// Returns the test worlds, each with its directory and the case in that.
+fn test_worlds() -> Vec<(String, World, Case)> {
+    let mut worlds = vec![("examples/databases".to_owned(), World::example(), Case::default())];
     for directory in
         ["tests/data/assessment", "tests/data/deletions", "tests/data/recovery", "tests/data/risks"]
     {
         for file in sources(directory) {
-            if let Some(directory) = file.path.strip_suffix("/world.yaml") {
-                worlds.push((directory.to_owned(), World::from_yaml(&file.text)));
+            if let Some((directory, "world.yaml" | "recorded.yaml")) = file.path.rsplit_once('/') {
+                let case = Case::load(directory);
+                worlds.push((directory.to_owned(), case.world(), case));
             }
         }
     }
@@ -171,21 +173,23 @@ fn snapshots_of_the_test_worlds_give_the_same_assessments_findings_and_verdicts(
 
     let mut differences = Vec::new();
     let mut compared = 0;
-    for (directory, world) in worlds {
+    for (directory, world, case) in worlds {
         // Other tests show that trimming changes nothing.
         let trimmed: Vec<Object> =
             world.to_objects().iter().filter_map(trim_for_recording).collect();
         let [whole, filtered] =
             [World::from_objects(&trimmed), world.snapshot()].map(|world| world.directory());
 
-        let review = root().join(&directory).join("review.yaml");
         let mut commands = vec![vec!["backups"], vec!["databases"], vec!["risks"]];
-        if review.exists() {
-            commands.push(vec!["check", review.to_str().unwrap()]);
+        if let Some(review) = case.files.get("review.yaml") {
+            whole.add("review.yaml", review);
+            filtered.add("review.yaml", review);
+            commands.push(vec!["check", "review.yaml"]);
         }
 
+        let now = case.now.as_deref().unwrap_or("--now=2026-12-30T10:00:00Z");
         for mut command in commands {
-            command.extend(["--world=world.json", "--format=json", "--now=2026-12-30T10:00:00Z"]);
+            command.extend(["--world=world.json", "--format=json", now]);
             let [expected, actual] = [&whole, &filtered].map(|dir| dir.run(&command));
             // A world of only nodes or volumes has nothing to assess.
             compared += usize::from(!expected.out.is_empty());

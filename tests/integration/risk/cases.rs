@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::support::case::Case;
 use crate::support::command::{CommandOutput, firebreak_command};
 use crate::support::shop::assert_output;
 use crate::support::source::root;
@@ -24,7 +25,7 @@ const CASES: [(&str, &str, i32, &str); 19] = [
     ("database-in-a-release-is-missed", "risks release.yaml --fail-on=high", 1, "shop/orders"),
     ("documented-gate-never-passes", "risks db.yaml --fail-on=high,unknown", 0, "databases: 1"),
     ("etcd-member-health-is-not-read", CHECK, 1, "QuorumLost"),
-    ("galera-writer-is-not-a-primary", CHECK, 0, "warning: the experiment can hit orders-1"),
+    ("galera-writer-is-not-a-primary", CHECK, 0, "warning: the experiment can hit orders-0"),
     ("job-manifest-widens-a-budget", "risks --all db.yaml --fail-on=high", 0, "!BudgetAllows"),
     ("loss-takes-every-proxy", LOSE_ZONE, 1, "the proxy StatefulSet shop/my-haproxy"),
     (
@@ -53,18 +54,18 @@ const CASES: [(&str, &str, i32, &str); 19] = [
 
 #[test]
 fn every_case_gets_its_answer() {
-    let cases = root().join("tests/data/risks");
     for (name, arguments, code, text) in CASES {
-        let arguments: Vec<&str> = arguments.split(' ').chain([NOW]).collect();
-        let mut command = firebreak_command(&arguments);
-        let output = CommandOutput::from(command.current_dir(cases.join(name)).output().unwrap());
+        let case = Case::load(&format!("tests/data/risks/{name}"));
+        let now = case.now.as_deref().unwrap_or(NOW);
+        let arguments: Vec<&str> = arguments.split(' ').chain([now]).collect();
+        let output = case.directory().run(&arguments);
         let is_as_expected = match text.strip_prefix('!') {
             Some(text) => !output.out.contains(text) && output.out.contains("databases: 1"),
             None => output.out.contains(text),
         };
         assert!(output.code == Some(code) && is_as_expected, "{name}: {}", output.describe());
     }
-    let entries = std::fs::read_dir(cases).unwrap();
+    let entries = std::fs::read_dir(root().join("tests/data/risks")).unwrap();
     let found: BTreeSet<String> =
         entries.map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect();
     assert_eq!(found, CASES.iter().map(|(name, ..)| (*name).to_owned()).collect());

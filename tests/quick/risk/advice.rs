@@ -6,16 +6,18 @@ use firebreak::cluster::k8s::resources::resources;
 use regex::Regex;
 use serde_json::{Value, json};
 
-use crate::support::command::{CommandOutput, firebreak_command};
+use crate::support::case::Case;
+use crate::support::command::CommandOutput;
 use crate::support::objects::items;
 use crate::support::source::{root, source};
 use crate::support::topology::NOW;
 use crate::support::upstream_crds::crds;
 
 fn run(case: &str, arguments: &str) -> CommandOutput {
-    let arguments: Vec<&str> = arguments.split(' ').chain([NOW]).collect();
-    let directory = root().join("tests/data/advice").join(case);
-    firebreak_command(&arguments).current_dir(directory).output().unwrap().into()
+    let case = Case::load(&format!("tests/data/advice/{case}"));
+    let now = case.now.as_deref().unwrap_or(NOW);
+    let arguments: Vec<&str> = arguments.split(' ').chain([now]).collect();
+    case.directory().run(&arguments)
 }
 
 fn finding(case: &str, input: &str, reason: &str) -> Value {

@@ -3,8 +3,9 @@
 use regex::Regex;
 
 use crate::cli::NO_BASELINE;
-use crate::support::command::{CommandOutput, TempDir};
-use crate::support::source::{source, sources};
+use crate::support::case::Case;
+use crate::support::command::CommandOutput;
+use crate::support::source::source;
 
 fn holds(expectation: &str, output: &CommandOutput) -> bool {
     let says = |pattern| Regex::new(pattern).unwrap().is_match(&output.describe());
@@ -57,18 +58,16 @@ fn run_table(group: &str) {
         let [case, arguments, expectations] = row.split('\t').collect::<Vec<_>>()[..] else {
             panic!("invalid row {row:?}");
         };
-        let path = format!("tests/data/{group}/{case}");
-        let directory = TempDir::with(&[]);
-        for file in sources(&path) {
-            directory.add(&file.path[path.len() + 1..], &file.text);
-        }
+        let inputs = Case::load(&format!("tests/data/{group}/{case}"));
+        let directory = inputs.directory();
 
         // The baseline asks for a confirmation of every deletion, which would hide whether a backup counts.
         if arguments.contains("no-baseline.yaml") {
             directory.add("no-baseline.yaml", NO_BASELINE);
         }
 
-        let output = directory.run(&arguments.split(' ').collect::<Vec<_>>());
+        let command: Vec<&str> = arguments.split(' ').chain(inputs.now.as_deref()).collect();
+        let output = directory.run(&command);
         for expectation in expectations.split(" ; ") {
             assert!(
                 holds(expectation, &output),

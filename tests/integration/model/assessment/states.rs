@@ -2,34 +2,53 @@
 
 use serde_json::{Value, json};
 
-use crate::support::command::{CommandOutput, TempDir};
-use crate::support::objects::list_of;
+use crate::support::case::Case;
+use crate::support::command::CommandOutput;
 use crate::support::shop::assert_output;
-use crate::support::source::source;
 use crate::support::world::World;
 
-fn switched_over() -> Vec<Value> {
-    let file = source("tests/data/assessment/no-quorum-after-a-switchover/world.yaml");
-    World::from_yaml(&file.text).objects
+/// Returns a recorded Cluster whose standbys report the timeline from before 09:57. It archives to a
+/// bucket outside the cluster, and has no backup yet.
+fn switched_over() -> World {
+    let switchover = "2026-11-21T09:57:00Z";
+    let cluster = json!({
+        "metadata": {"annotations": null, "creationTimestamp": null},
+        "spec": {"backup": {"barmanObjectStore": {"destinationPath": "s3://backups", "endpointURL": null}}},
+        "status": {"currentPrimaryTimestamp": switchover, "targetPrimaryTimestamp": switchover,
+            "conditions": conditions("09:58", "True"),
+            "lastSuccessfulBackup": null, "lastSuccessfulBackupByMethod": null,
+            "firstRecoverabilityPoint": null, "firstRecoverabilityPointByMethod": null}});
+    let ready = json!({"type": "Ready", "status": "True", "lastTransitionTime": switchover});
+
+    Case::load("tests/data/assessment/no-quorum-after-a-switchover")
+        .world()
+        .with("Cluster", "orders", &cluster)
+        .with("Pod", "orders", &json!({"status": {"conditions": [ready]}}))
+        .without("ScheduledBackup", "")
+        .without("Backup", "")
 }
 
-/// Runs a command on a Cluster with a backup, whose standbys report the timeline from before 09:57.
+/// Runs a command on that Cluster with a nightly backup. `more` replaces objects of the same kind and name.
 fn run(command: &[&str], patch: &Value, more: &[Value]) -> CommandOutput {
-    let mut items = switched_over();
-    items[0]["spec"]["backup"] = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
-    items[0]["status"]["conditions"] = conditions("09:58", "True");
-    json_patch::merge(&mut items[0], patch);
     let metadata = json!({"name": "nightly", "namespace": "shop"});
-    items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "ScheduledBackup", "metadata": metadata,
-        "spec": {"cluster": {"name": "orders"}, "schedule": "0 0 2 * * *"}}));
-    items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup", "metadata": metadata,
-        "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "completed", "stoppedAt": "2026-11-21T02:00:00Z"}}));
-    items.retain(|item| {
-        more.iter().all(|other| other["metadata"]["name"] != item["metadata"]["name"])
-    });
-    items.extend_from_slice(more);
-    let world = list_of(&items).to_string();
-    TempDir::with(&[("world.json", &world)]).run(&[command, &["--world=world.json"]].concat())
+    let schedule = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "ScheduledBackup", "metadata": metadata,
+        "spec": {"cluster": {"name": "orders"}, "schedule": "0 0 2 * * *"}});
+    let backup = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup", "metadata": metadata,
+        "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "completed", "stoppedAt": "2026-11-21T02:00:00Z"}});
+    let mut world = switched_over().with("Cluster", "orders", patch).and(schedule).and(backup);
+
+    for other in more {
+        world.objects.retain(|object| {
+            object["kind"] != other["kind"]
+                || object["metadata"]["name"] != other["metadata"]["name"]
+        });
+    }
+    world.objects.extend_from_slice(more);
+    world.directory().run(&[command, &["--world=world.json"]].concat())
+}
+
+fn cluster_uid() -> Value {
+    switched_over().get("Cluster", "orders")["metadata"]["uid"].clone()
 }
 
 const NOW: &str = "--now=2026-11-21T12:00:00Z";
@@ -81,10 +100,11 @@ fn failing_archive_leaves_nothing_after_the_loss_of_the_namespace() {
 
 #[test]
 fn failed_assertion_is_shown_until_a_drill_passes() {
+    let uid = cluster_uid();
     for (passed, code, evidence) in [("03:00", 1, "Recorded"), ("05:00", 0, "Restored")] {
         let record = [json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "RestoreTest",
-            "metadata": {"name": "c-1", "namespace": "shop"},
-            "spec": {"database": {"uid": "c-1"}, "restoredAt": format!("2026-11-21T{passed}:00Z"),
+            "metadata": {"name": uid, "namespace": "shop"},
+            "spec": {"database": {"uid": uid}, "restoredAt": format!("2026-11-21T{passed}:00Z"),
                 "otherFailure": {"startedAt": "2026-11-21T04:00:00Z", "run": "drill-2", "message": "AssertionFailed"}}})];
         let backups = run(&["backups", "-ojson", NOW], &json!({}), &record);
         assert_eq!(backups.code, Some(code), "{}", backups.describe());
@@ -111,7 +131,7 @@ fn ready_member_on_a_lost_node_does_not_count_for_the_quorum() {
     for (ready, may_lose) in [("True", 1), ("Unknown", 0)] {
         let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "lost"},
             "status": {"conditions": [{"type": "Ready", "status": ready}]}});
-        let mut standby = switched_over().remove(1);
+        let mut standby = switched_over().get("Pod", "orders-1");
         standby["spec"]["nodeName"] = json!("lost");
         let found = run(&["databases", "-ojson"], &json!({}), &[node, standby]).json();
         assert_eq!(found["databases"][0]["mayLose"], may_lose, "{found}");
@@ -120,7 +140,7 @@ fn ready_member_on_a_lost_node_does_not_count_for_the_quorum() {
 
 #[test]
 fn two_primaries_are_unhealthy() {
-    let mut standby = switched_over().remove(1);
+    let mut standby = switched_over().get("Pod", "orders-1");
     standby["metadata"]["labels"]["cnpg.io/instanceRole"] = json!("primary");
     let found = run(&["databases", "-ojson"], &json!({}), &[standby]).json();
     assert_eq!(found["databases"][0]["assessment"]["state"], "Unhealthy");
@@ -128,10 +148,11 @@ fn two_primaries_are_unhealthy() {
 
 #[test]
 fn failed_assertion_outlasts_the_pass_of_another_experiment() {
+    let uid = cluster_uid();
     let failure = json!({"experiment": "strict", "startedAt": "2026-11-21T04:00:00Z", "run": "strict-2", "message": "AssertionFailed"});
     let record = [json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "RestoreTest",
-        "metadata": {"name": "c-1", "namespace": "shop"},
-        "spec": {"database": {"uid": "c-1"}, "restoredAt": "2026-11-21T05:00:00Z", "failedExperiments": [failure]}})];
+        "metadata": {"name": uid, "namespace": "shop"},
+        "spec": {"database": {"uid": uid}, "restoredAt": "2026-11-21T05:00:00Z", "failedExperiments": [failure]}})];
     assert_output(&run(&["backups", NOW], &json!({}), &record), 1, &["restore drill strict of"]);
     assert!(run(&["risks", "--all", NOW], &json!({}), &record).out.contains("RestoreDrillFailed"));
 }
@@ -293,14 +314,10 @@ fn copy_of_a_drill_is_no_database_while_it_shuts_down() {
 
 #[test]
 fn running_first_backup_is_awaited_and_not_broken() {
-    let mut items = switched_over();
-    items[0]["spec"]["backup"] = json!({"barmanObjectStore": {"destinationPath": "s3://backups"}});
-    items[0]["status"]["conditions"] = conditions("09:58", "True");
-    items.push(json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup",
+    let backup = json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Backup",
         "metadata": {"name": "first", "namespace": "shop", "creationTimestamp": "2026-11-21T11:58:00Z"},
-        "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "running", "startedAt": "2026-11-21T11:58:00Z"}}));
-    let world = list_of(&items).to_string();
-    let dir = TempDir::with(&[("world.json", &world)]);
+        "spec": {"cluster": {"name": "orders"}}, "status": {"phase": "running", "startedAt": "2026-11-21T11:58:00Z"}});
+    let dir = switched_over().and(backup).directory();
     let backups = dir.run(&["backups", "--world=world.json", NOW]);
     assert_output(&backups, 1, &["its first one is running"]);
     assert!(!backups.out.contains("broken"), "{}", backups.out);

@@ -5,10 +5,10 @@ use std::time::Duration;
 use serde_json::{Value, json};
 
 use crate::support::run_cluster::{GROUP, RUN, RunCluster, USER_WITHOUT_SECRETS, clock, lead};
-use crate::support::source::source;
 use crate::support::world::World;
 
-const SECRET: &str = "postgres.orders.credentials.postgresql.acid.zalan.do";
+/// The Secret of the user who owns the database.
+const SECRET: &str = "app.orders.credentials.postgresql.acid.zalan.do";
 
 /// Returns a cluster with a database of Zalando's operator, whose Secrets are missing.
 fn cluster_with(fields: &Value) -> RunCluster {
@@ -17,10 +17,10 @@ fn cluster_with(fields: &Value) -> RunCluster {
     json_patch::merge(&mut spec, fields);
     let cluster = RunCluster::new(&spec);
 
-    let text = source("tests/data/operators/logical-backup-store-is-not-read/world.yaml").text;
-    let world = World::from_yaml(&text.replace("ledger", "orders").replace("shop", "db"));
-    for object in world.to_objects() {
-        cluster.create(object.value().clone());
+    // The clock of the cluster is earlier than the recording, so its pods would not be ready yet.
+    let ready = json!({"status": {"conditions": [{"type": "Ready", "status": "True"}]}});
+    for object in World::recorded("zalando/backed-up", "db").with("Pod", "orders", &ready).objects {
+        cluster.create(object);
     }
     cluster
 }
@@ -46,6 +46,17 @@ async fn run_goes_on_if_the_default_probe_cannot_log_in() {
     assert_eq!(status["phase"], "Reserving", "{status}");
     assert_eq!(status["defaultProbe"]["enabled"], false);
     assert!(status["defaultProbe"]["message"].as_str().unwrap().contains(SECRET), "{status}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn default_probe_tries_the_superuser_if_there_is_no_database_with_an_owner() {
+    let cluster = cluster_with(&json!({}));
+    let path = "/apis/acid.zalan.do/v1/namespaces/db/postgresqls/orders";
+    cluster.patch(path, &json!({"spec": {"databases": null}}));
+    let status = run(&cluster).await;
+
+    let message = status["defaultProbe"]["message"].as_str().unwrap();
+    assert!(message.contains("postgres.orders.credentials.postgresql.acid.zalan.do"), "{status}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -6,7 +6,7 @@ use crate::support::objects::resource;
 use crate::support::world::World;
 
 /// Its members have a probe over HTTPS, which waits three times for a delay, for 5 s in all. They restart after 30 s.
-const WORLD: &str = "tests/data/operators/network-fault-trips-the-liveness-probe/world.yaml";
+const STATE: &str = "crunchy/healthy";
 const LABEL: (&str, &str) = ("postgres-operator.crunchydata.com/role", "replica");
 
 fn chaos_mesh(milliseconds: u32, seconds: u32) -> Value {
@@ -44,7 +44,7 @@ fn chaos_blade(milliseconds: u32, seconds: u32) -> Value {
 
 #[test]
 fn delay_that_outlasts_the_probe_gets_a_warning_in_every_tool() {
-    let directory = World::load(WORLD).directory();
+    let directory = World::recorded(STATE, "shop").directory();
 
     for delay in [chaos_mesh, litmus, chaos_blade] {
         for (milliseconds, seconds, is_warned) in

@@ -2,18 +2,20 @@
 
 use serde_json::{Value, json};
 
+use crate::support::case::Case;
 use crate::support::command::CommandOutput;
+use crate::support::objects::merged;
 use crate::support::shop::assert_output;
-use crate::support::world::World;
+use crate::support::world::{World, recording_time};
 
-const WORKING: &str = "tests/data/operators/logical-backup-store-is-not-read/world.yaml";
-const FAILING: &str = "tests/data/operators/logical-backups-that-always-fail/world.yaml";
+const WORKING: &str = "zalando/backed-up";
+const FAILING: &str = "tests/data/operators/logical-backups-that-always-fail";
 
 fn with_endpoint(endpoint: &Value) -> World {
     let mut variable = endpoint.clone();
     variable["name"] = json!("LOGICAL_BACKUP_S3_ENDPOINT");
     let env = json!([
-        {"name": "SCOPE", "value": "ledger"},
+        {"name": "SCOPE", "value": "orders"},
         {"name": "LOGICAL_BACKUP_S3_BUCKET", "value": "dumps"},
         {"name": "AWS_SECRET_ACCESS_KEY", "value": "hunter2"},
         variable,
@@ -21,12 +23,12 @@ fn with_endpoint(endpoint: &Value) -> World {
 
     let pod = json!({"spec": {"containers": [{"name": "logical-backup", "env": env}]}});
     let patch = json!({"spec": {"jobTemplate": {"spec": {"template": pod}}}});
-    World::load(WORKING).with("CronJob", "logical-backup", &patch)
+    World::recorded(WORKING, "shop").with("CronJob", "logical-backup", &patch)
 }
 
 fn backups(world: &World) -> CommandOutput {
-    let arguments = ["backups", "-o", "wide", "--world=world.json", "--now=2027-01-04T12:00:00Z"];
-    world.directory().run(&arguments)
+    let now = format!("--now={}", recording_time(WORKING));
+    world.directory().run(&["backups", "-o", "wide", "--world=world.json", &now])
 }
 
 #[test]
@@ -51,8 +53,13 @@ fn store_is_unknown_if_a_secret_gives_its_endpoint() {
 
 #[test]
 fn cron_job_that_has_only_failed_is_named_with_its_last_job() {
-    let world = World::load(FAILING);
-    let message = "has never succeeded, and its Job logical-backup-ledger-4 failed";
+    let world = Case::load(FAILING).world();
+    let earlier_start = "2027-01-07T05:00:00Z";
+    let earlier = json!({"status": {"startTime": earlier_start},
+        "metadata": {"name": "logical-backup-orders-3", "uid": "job-3", "creationTimestamp": earlier_start}});
+    let earlier_job = merged(world.get("Job", "logical-backup-orders-4"), &earlier);
+    let world = world.and(earlier_job);
+    let message = "has never succeeded, and its Job logical-backup-orders-4 failed";
 
     assert_output(&backups(&world), 1, &[message]);
     assert_output(&backups(&world.snapshot()), 1, &[message]);
@@ -61,13 +68,13 @@ fn cron_job_that_has_only_failed_is_named_with_its_last_job() {
 #[test]
 fn drafted_drill_restores_the_latest_dump_and_holds_no_key() {
     let draft = |world: &World| {
-        world.directory().run(&["init", "drill", "shop/ledger", "--world=world.json"])
+        world.directory().run(&["init", "drill", "shop/orders", "--world=world.json"])
     };
 
     let output = draft(&with_endpoint(&json!({"value": "http://s3.store.svc:9000"})));
     let listing =
-        "aws --endpoint-url http://s3.store.svc:9000 s3 ls s3://dumps//ledger/logical_backups/";
-    assert_output(&output, 0, &[listing, "initdb", "create Secret shop/ledger-restore-s3"]);
+        "aws --endpoint-url http://s3.store.svc:9000 s3 ls s3://dumps//orders/logical_backups/";
+    assert_output(&output, 0, &[listing, "initdb", "create Secret shop/orders-restore-s3"]);
     assert!(!output.describe().contains("hunter2"));
 
     // The address would become part of a script.

@@ -1,0 +1,5 @@
+worlds:
+  world.yaml:
+    state: zalando/replication-broken
+  streaming.yaml:
+    state: zalando/healthy

@@ -1,0 +1,3 @@
+worlds:
+  world.yaml:
+    state: zalando/backed-up
