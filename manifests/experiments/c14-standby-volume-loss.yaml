@@ -42,6 +42,7 @@ spec:
                 exec: {command: [test, -e, /tmp/injected]}
                 periodSeconds: 1
               resources:
+                requests: {cpu: 10m}
                 limits: {cpu: '1', memory: 256Mi}
   suspend: true
   approval: Required

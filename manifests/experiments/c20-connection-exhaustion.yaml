@@ -48,6 +48,7 @@ spec:
                   valueFrom:
                     secretKeyRef: {name: pg-eu-app, key: password}
               resources:
+                requests: {cpu: 10m}
                 limits: {cpu: '1', memory: 512Mi}
   suspend: true
   approval: Required

@@ -43,6 +43,7 @@ spec:
                   valueFrom:
                     secretKeyRef: {name: pg-eu-app, key: password}
               resources:
+                requests: {cpu: 10m}
                 limits: {cpu: '1', memory: 256Mi}
   suspend: true
   approval: Required

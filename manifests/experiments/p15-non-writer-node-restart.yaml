@@ -50,6 +50,7 @@ spec:
                   sleep 90
               securityContext: {appArmorProfile: {type: Unconfined}}
               resources:
+                requests: {cpu: 10m}
                 limits: {cpu: '1', memory: 256Mi}
   suspend: true
   approval: Required
