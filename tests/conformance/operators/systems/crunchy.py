@@ -42,11 +42,6 @@ class Crunchy(Postgres):
         [members] = status["instances"]
         return all(members.get(count) == size for count in ("replicas", "readyReplicas", "updatedReplicas"))
 
-    def initialize(self) -> None:
-        """Since PostgreSQL 15, the operator's user may create no table until it has a schema of its own."""
-        super().initialize()
-        self.sql(self.primary(), f'CREATE SCHEMA AUTHORIZATION "{self.user}"')
-
     def password(self) -> Object:
         return from_secret("PGPASSWORD", f"{NAME}-pguser-{NAME}", "password")
 

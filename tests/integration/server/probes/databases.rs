@@ -248,6 +248,30 @@ async fn mariadb_probe_distinguishes_lost_duplicate_and_late_rows() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs postgresql"]
+async fn postgresql_probe_creates_a_schema_if_its_user_may_not_write_to_public() {
+    let engine = Engine::PostgreSQL;
+    let server = DatabaseServer::start(engine, "pg-schema");
+    let user = format!(
+        "CREATE USER plain PASSWORD '{PASSWORD}'; REVOKE CREATE ON SCHEMA public FROM PUBLIC"
+    );
+    execute(engine, server.port, &user).await;
+
+    let api = FakeApi::default();
+    put_secret(&api, "login", &[("username", "plain"), ("password", PASSWORD)]);
+    let writes = json!({"mode": "WriteThenRead"});
+    let harness = ProbeHarness::new(&api, &[sql_probe(engine, server.port, &writes)]);
+    harness.wait_for_message(CheckOutcome::Bad, "permission denied for schema public").await;
+
+    // This is what Crunchy's operator grants to the user of a database.
+    execute(engine, server.port, "GRANT ALL ON DATABASE postgres TO plain").await;
+    harness.prober.reset("0b5c");
+    harness.wait_for_result(CheckOutcome::Good).await;
+    let rows = "SELECT count(*) FROM firebreak.firebreak_probe";
+    assert!(execute(engine, server.port, rows).await > 0);
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs postgresql"]
 async fn postgresql_probe_honors_tls_mode_and_credentials() {
     check_tls_and_auth(Engine::PostgreSQL, "pg-tls").await;
 }
