@@ -259,7 +259,13 @@ impl<'a> Assessment<'a> {
 
     /// Returns where its backups are, or without any, where they would go.
     pub(crate) fn placement(self) -> Placement {
-        let own = self.backups().filter(|backup| backup.point.source.is_operators());
+        // Zalando's operator takes its dumps with a CronJob, whose environment names their store.
+        let is_own = |point: &RestorePoint| {
+            point.source.is_operators()
+                || point.source == BackupSource::CronJob && point.destination.is_some()
+        };
+
+        let own = self.backups().filter(|backup| is_own(backup.point));
         let mut stores: Vec<BackupStore> = own.map(|backup| backup.point.store.clone()).collect();
         if stores.is_empty() {
             stores.extend(self.configured_stores());
@@ -267,9 +273,7 @@ impl<'a> Assessment<'a> {
         let mut placements: Vec<Placement> =
             stores.iter().map(|store| self.placement_of(store)).collect();
         // A store that holds nothing says nothing about the backups of another tool.
-        if self.backups().next().is_some()
-            && self.backups().all(|backup| !backup.point.source.is_operators())
-        {
+        if self.backups().next().is_some() && !self.backups().any(|backup| is_own(backup.point)) {
             placements.retain(|placement| *placement != Placement::Outside);
         }
         let best = placements.into_iter().reduce(|one, other| match (one, other) {

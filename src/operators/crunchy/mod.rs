@@ -96,7 +96,7 @@ const SOURCES: FactSources = FactSources {
 
 pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
     typed_fields,
-    app_names: &["pgo", "postgres-operator"],
+    app_names: &["pgo"],
     service_accounts: &["pgo", "postgres-operator-crunchydata"],
     kinds: KINDS,
     dialect: Some(defaults::DIALECT),

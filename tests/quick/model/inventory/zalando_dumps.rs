@@ -41,6 +41,7 @@ fn dumps_are_lost_with_their_store_also_in_a_snapshot() {
         let snapshot = world.snapshot();
         assert_output(&backups(&world), 0, &[cause]);
         assert_output(&backups(&snapshot), 0, &[cause]);
+        assert!(!backups(&world).out.contains("it is unknown where"));
         assert!(!snapshot.to_list().to_string().contains("hunter2"));
     }
 }
