@@ -29,6 +29,9 @@ bench-updates-released: ### compare an update of no database with the same in th
 bench-restore: ### measure what restore adds to the operator's own restore (needs CONFORMANCE_TOOLS with CloudNativePG and S3)
 	tests/e2e/python -m pytest --capture=no ../conformance/drills/bench_restore.py
 
+bench-rehearse: ### measure what rehearse adds to the operator's own restore and rollout (needs CONFORMANCE_TOOLS with CloudNativePG, Crunchy and S3)
+	tests/e2e/python -m pytest --capture=no ../conformance/operators/bench_rehearsal.py
+
 bench-deletions: ### measure the guard on deletions: its memory, its verdicts and the deletion of a namespace
 	cargo bench --locked --package firebreak-benches --bench deletions
 	cargo test --locked --release --test cluster -- namespace-deletion

@@ -187,7 +187,10 @@ impl Sample {
             let restarts = container["restartCount"].as_u64().unwrap_or_default();
             if restarts >= MAX_RESTARTS && waiting["reason"] == "CrashLoopBackOff" {
                 let cause = text(&container["lastState"]["terminated"]["reason"]);
-                let message = format!("{name} has stopped {restarts} times ({cause})");
+                let container_name = text(&container["name"]);
+                let message = format!(
+                    "the container {container_name} of {name} has stopped {restarts} times ({cause})"
+                );
                 let obstacle = Obstacle::failing(Duration::ZERO, MEMBER_FAILED, name, message);
                 return Some(obstacle.explained_by(pod, container, false));
             }

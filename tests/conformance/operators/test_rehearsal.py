@@ -297,7 +297,7 @@ def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:
     assert not TWIN.search(result.stdout)
 
 
-@pytest.mark.parametrize("step", ["created ", "its client has not written", "injecting "])
+@pytest.mark.parametrize("step", ["created ", "injecting ", "checking the data"])
 def test_printed_command_discards_the_twin_of_a_killed_rehearsal(stage: Stage, step: str) -> None:
     with unnoticed(stage):
         output = ""
