@@ -12,7 +12,7 @@ spec:
     - owner: Elasticsearch
     - {owner: StatefulSet, matchExpressions: [{key: elasticsearch.k8s.elastic.co/node-master, operator: Exists}]}
   groupBy: [elasticsearch.k8s.elastic.co/cluster-name]
-  resource: {group: elasticsearch.k8s.elastic.co, kind: Elasticsearch, plural: elasticsearches}
+  resource: {group: elasticsearch.k8s.elastic.co, kind: Elasticsearch, plural: elasticsearches, namesDatabase: true}
   quorum:
     - name: masters
       voters: {matchLabels: {elasticsearch.k8s.elastic.co/node-master: "true"}}

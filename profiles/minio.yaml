@@ -12,7 +12,7 @@ spec:
     - {owner: StatefulSet, matchExpressions: [{key: v1.min.io/pool, operator: Exists}]}
   groupBy: [v1.min.io/tenant]
   shardBy: [v1.min.io/pool]
-  resource: {group: minio.min.io, kind: Tenant, plural: tenants}
+  resource: {group: minio.min.io, kind: Tenant, plural: tenants, namesDatabase: true}
   variables:
     - name: pools
       expression: "resource == null ? [] : resource.?spec.?pools.orValue([])"

@@ -10,7 +10,7 @@ spec:
     matchExpressions: [{key: opensearch.org/opensearch-nodepool, operator: Exists}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [opensearch.org/opensearch-cluster]
-  resource: {group: opensearch.org, kind: OpenSearchCluster, plural: opensearchclusters}
+  resource: {group: opensearch.org, kind: OpenSearchCluster, plural: opensearchclusters, namesDatabase: true}
   quorum:
     - name: cluster managers
       voters:
@@ -37,7 +37,7 @@ spec:
     matchExpressions: [{key: opster.io/opensearch-nodepool, operator: Exists}]
   requireOneOf: [{owner: StatefulSet}]
   groupBy: [opster.io/opensearch-cluster]
-  resource: {group: opensearch.opster.io, kind: OpenSearchCluster, plural: opensearchclusters}
+  resource: {group: opensearch.opster.io, kind: OpenSearchCluster, plural: opensearchclusters, namesDatabase: true}
   quorum:
     - name: cluster managers
       voters:

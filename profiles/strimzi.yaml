@@ -15,7 +15,7 @@ spec:
     - owner: StrimziPodSet
     - {owner: StatefulSet, matchLabels: {strimzi.io/kind: Kafka}}
   groupBy: [strimzi.io/cluster]
-  resource: {group: kafka.strimzi.io, kind: Kafka, plural: kafkas}
+  resource: {group: kafka.strimzi.io, kind: Kafka, plural: kafkas, namesDatabase: true}
   related:
     - {group: kafka.strimzi.io, kind: Kafka, plural: kafkas}
     - {group: core.strimzi.io, kind: StrimziPodSet, plural: strimzipodsets}

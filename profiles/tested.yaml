@@ -5,8 +5,6 @@
 # operator  name of a built-in operator
 # profiles  names of shipped profiles
 # engines   engines whose workloads have neither an operator nor a shipped profile
-# failedUndelete
-#           whether it did not come back by the steps of `undelete`, so that nothing promises that
 # ran, notRun
 #           Markdown for the manual
 - name: CloudNativePG
@@ -58,7 +56,6 @@
   level: StandIn
   version: 1.23.0
   standIn: MongoDB Community in place of Percona's server
-  failedUndelete: true
   ran: >-
     Members, primary and health through a switchover and a kill. A logical backup from the defaults, a harmful update, and a drain. A member that is cut off, as a recording.
   notRun: >-

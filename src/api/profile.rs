@@ -211,6 +211,11 @@ pub(crate) struct ProfileResourceSpec {
     /// its workload, or else the value of the first `groupBy` label.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) name: Option<String>,
+    /// Whether the database has the kind and the name of this resource, however many workloads it
+    /// has. `groupBy` must be the one label with that name. By default, a database with one workload
+    /// is named after that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) names_database: Option<bool>,
     /// Whether a pod is a member only if a resource of this kind owns it or its workload.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) owns_members: Option<bool>,

@@ -119,8 +119,8 @@ impl<'l> Layout<'l> {
     /// Whether its system has come back on its volumes in firebreak's tests.
     pub(crate) fn is_tested(self) -> bool {
         match self.operator {
-            Some((operator, _)) => TestedSystem::of_operator(operator).has_come_back(),
-            None => !self.is_operated && TestedSystem::of_engine(self.engine).has_come_back(),
+            Some((operator, _)) => TestedSystem::of_operator(operator).has_run(),
+            None => !self.is_operated && TestedSystem::of_engine(self.engine).has_run(),
         }
     }
 

@@ -36,7 +36,7 @@ pub(in crate::operators) const RESTART: Restart = Restart {
         )
     },
     secrets: generated_logins,
-    password_reset: None,
+    ..Restart::UNKNOWN
 };
 
 fn prepare(kind: &str, is_from_volumes: bool) -> Option<Value> {

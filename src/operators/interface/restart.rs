@@ -15,11 +15,19 @@ pub(crate) struct Restart {
     pub(crate) secrets: fn(&Object) -> Vec<Need>,
     /// The way to set new passwords, if it is not that of its engine.
     pub(crate) password_reset: Option<&'static str>,
+    /// For an operator that generates its Secrets again while it deletes them, the Secret in which it keeps a copy of
+    /// the new passwords. `{name}` stands for the name of the database.
+    pub(crate) regenerated_copy: Option<&'static str>,
 }
 
 impl Restart {
-    pub(in crate::operators) const UNKNOWN: Self =
-        Self { rule: |_| None, step: |_| None, secrets: |_| Vec::new(), password_reset: None };
+    pub(in crate::operators) const UNKNOWN: Self = Self {
+        rule: |_| None,
+        step: |_| None,
+        secrets: |_| Vec::new(),
+        password_reset: None,
+        regenerated_copy: None,
+    };
 }
 
 /// Decides which member starts first. The others follow that one, and lose whatever it lacks.

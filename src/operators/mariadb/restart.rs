@@ -17,7 +17,7 @@ pub(super) const RESTART: Restart = Restart {
         )
     },
     secrets,
-    password_reset: None,
+    ..Restart::UNKNOWN
 };
 
 fn replicates(spec: &Value) -> bool {

@@ -30,13 +30,11 @@ pub(super) fn typed_fields() -> TypedFields {
 
 pub(super) const RESTART: Restart = Restart {
     rule: |_| Some(StartRule::Together),
-    step: |_| Some(REPLACE_SECRETS),
     secrets,
+    // The reconcile in which the operator deletes the Secrets goes on to generate them again.
+    regenerated_copy: Some("internal-{name}-users"),
     ..Restart::UNKNOWN
 };
-
-/// The reconcile in which the operator deletes the Secrets goes on to generate them again.
-const REPLACE_SECRETS: &str = "Check the age of its Secrets with the key and the users. While it deleted the database, the operator may have generated new ones under the same names, which do not open the data. If so, put the saved ones in their place with `kubectl replace --force`, and delete the Secret internal-NAME-users.";
 
 /// Finalizers that delete the claims, and with them the Secrets that the operator has generated.
 pub(super) const DELETE_CLAIMS: &[&str] = &["percona.com/delete-psmdb-pvc", "delete-psmdb-pvc"];

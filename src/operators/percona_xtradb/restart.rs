@@ -17,6 +17,7 @@ pub(super) const RESTART: Restart = Restart {
     password_reset: Some(
         "put an `ALTER USER` statement for each user of the new Secret into the key init.sql of a Secret {name}-mysql-init, which each member runs when it starts",
     ),
+    regenerated_copy: None,
 };
 
 /// Finalizers that delete the claims, and with them the Secret of the users.

@@ -41,7 +41,7 @@ pub(super) const RESTART: Restart = Restart {
         Some("Start it with `numberOfInstances: 1`, and add the others once that is the primary.")
     },
     secrets,
-    password_reset: None,
+    ..Restart::UNKNOWN
 };
 
 /// Returns the Secrets of the users that the operator and Patroni log in as, and those of the clients, under their

@@ -88,6 +88,7 @@ impl Planner<'_> {
         } else {
             steps.extend(rollback_step(plan));
             steps.extend(supply_step(plan));
+            steps.extend(plan.how_to_replace_regenerated());
             steps.extend(self.start_steps(plan));
             steps.extend(deployment_step(plan));
             steps.extend(self.client_step(plan));
@@ -162,7 +163,7 @@ impl Planner<'_> {
         if plan.has_rule && step.is_none() && matches!(plan.start, Start::Alone(_)) {
             steps.push("If the old members stored their state in ConfigMaps or Endpoints, as Patroni does, delete those that are left. They name the old primary.".into());
         }
-        if plan.start == Start::ByHand {
+        if plan.start == Start::ByHand && (plan.has_rule || plan.may_start_from_one_member()) {
             let cause = if plan.has_rule {
                 "Some members will start empty".to_owned()
             } else {

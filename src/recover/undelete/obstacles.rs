@@ -21,6 +21,25 @@ impl Plan<'_> {
         (!self.new_logins.is_empty() && self.missing.is_empty()).then(|| self.saved_file())
     }
 
+    /// Says how to replace the Secrets that an operator has generated again. firebreak reads no Secret, so it cannot
+    /// tell those from the old ones.
+    pub(super) fn how_to_replace_regenerated(&self) -> Option<Advice> {
+        let record = self.record;
+        let copy = DatabaseOperator::of_kind(&record.kind)?.data.restart.regenerated_copy?;
+        let copy = copy.replace("{name}", &record.name);
+
+        let purpose = "While it deleted the database, the operator may have generated a new key and new passwords under the old names. \
+            Those do not open the data. If you saved the Secrets as the denial of the deletion said, put them back:";
+        Some(Advice::from(purpose).with_commands([
+            command!("kubectl replace --force -f {}", self.saved_file()),
+            command!(
+                "kubectl delete secret {} --namespace {} --ignore-not-found",
+                copy,
+                record.namespace
+            ),
+        ]))
+    }
+
     fn missing_objects(&self) -> Advice {
         let namespace = &self.record.namespace;
         let lines = self

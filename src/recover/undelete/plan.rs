@@ -376,6 +376,13 @@ pub(super) fn gets_new_archive(resource: &Object) -> bool {
 }
 
 impl<'p> Plan<'p> {
+    /// Whether to offer a start from one member. A member of a sharded database has only a part of the data.
+    pub(super) fn may_start_from_one_member(&self) -> bool {
+        self.start == Start::ByHand
+            && !self.has_rule
+            && !EngineFacts(&self.record.engine).is_sharded()
+    }
+
     /// Returns the plan for a database that exists again, and lacks the claims of these volumes.
     fn finishing(
         remains: &'p Remains<'p>,

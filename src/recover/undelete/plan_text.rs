@@ -62,7 +62,7 @@ impl Plan<'_> {
             ));
         }
         lines.extend(self.describe_handover());
-        if !self.has_rule && self.start == Start::ByHand {
+        if self.may_start_from_one_member() {
             lines.push("To start from one member alone instead, and leave the other volumes untouched, add --primary MEMBER.".to_owned());
         }
 

@@ -130,7 +130,9 @@ async fn engine_that_needs_a_person_gets_its_claims_and_its_steps_and_is_not_sta
         objects[0]["spec"]["database"]["operatedBy"] = json!(operated_by);
         let cluster = start(objects).await;
         let output = cluster.run_line("undelete shop/db --yes");
-        assert_output(&output, 0, &[step, "does not run yet", "which was db-2"]);
+        assert_output(&output, 0, &[step, "does not run yet"]);
+        // One broker has only a part of the data, so it is no way to start Kafka.
+        assert_eq!(output.out.contains("--primary db-2"), engine != "kafka", "{}", output.out);
         assert!(!output.out.contains("every write"), "{}", output.out);
         assert_eq!(cluster.find("claims/data-db-2")["spec"]["volumeName"], "db-2");
         assert_eq!(cluster.find("/statefulsets/"), Value::Null);
@@ -478,4 +480,17 @@ async fn plan_takes_at_most_six_round_trips() {
 
     let rounds = cluster.count_round_trips("undelete shop/db --dry-run").await;
     assert!((1..=6).contains(&rounds), "{rounds}");
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn mongodb_gets_its_saved_secrets_back_before_it_starts() {
+    let resource = named("psmdb.percona.com/v1", "PerconaServerMongoDB", "db", &json!({}));
+    let mut objects = deleted("mongodb", &[&resource], &["db-rs0-0", "db-rs0-1", "db-rs0-2"]);
+    objects[0]["spec"]["database"]["operatedBy"] = "PerconaServerMongoDB db".into();
+    let output = start(objects).await.run_line("undelete shop/db --yes");
+
+    let steps =
+        ["replace --force -f shop.db.", "delete secret internal-db-users", "Apply the manifest"];
+    assert_output(&output, 0, &steps);
+    assert!(steps.map(|step| output.out.find(step)).is_sorted(), "{}", output.out);
 }

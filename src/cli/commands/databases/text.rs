@@ -112,7 +112,7 @@ fn facts(it: &DatabaseReport) -> Vec<[String; 2]> {
     let facts = [
         ("Members:", members, &sources.members),
         ("Primary:", leader(it), &sources.leader),
-        ("Standbys:", names(it, |it| it.standby), &sources.standbys),
+        ("Standbys:", names(it, |member| member.standby && member.healthy), &sources.standbys),
         ("Quorum:", quorum(it), &sources.quorum),
         ("State:", state, &sources.health),
         ("Lag:", it.lag.clone().unwrap_or("unknown".into()), &sources.lag),

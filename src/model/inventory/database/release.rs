@@ -144,9 +144,16 @@ impl<'s> DatabaseRelease<'s> {
         reset_stale_primary(&mut database, |id| serving.contains(&id));
         let workloads = || self.workloads.iter().filter_map(|own| own.set.workload);
         let identity = resource.map_or_else(|| set.identity(), DatabaseIdentity::of);
+        let naming_resource =
+            self.profile.as_ref().and_then(|matched| matched.profile.naming_resource());
+        let (api_group, kind) = match naming_resource {
+            Some(resource) => (resource.group.as_str().into(), resource.kind.as_str().into()),
+            None => (owner.api_group.clone(), owner.kind.clone()),
+        };
+
         Some(Group {
-            kind: owner.kind.clone(),
-            api_group: owner.api_group.clone(),
+            kind,
+            api_group,
             namespace: self.namespace().into(),
             name: self.name.as_str().into(),
             unit: self.unit.as_str().into(),

@@ -31,7 +31,6 @@ pub(crate) struct TestedSystem {
     profiles: Vec<String>,
     engines: Vec<String>,
     stand_in: String,
-    failed_undelete: bool,
     pub(crate) version: String,
     pub(crate) ran: String,
     pub(crate) not_run: String,
@@ -72,7 +71,6 @@ impl TestedSystem {
             profiles: names("/profiles"),
             engines: names("/engines"),
             stand_in: field("/standIn"),
-            failed_undelete: row["failedUndelete"] == true,
             version: field("/version"),
             ran: field("/ran"),
             not_run: field("/notRun"),
@@ -116,11 +114,6 @@ impl TestedSystem {
 
     pub(crate) fn has_run(&self) -> bool {
         self.level != TestLevel::Read
-    }
-
-    /// Whether the tests give reason to promise that it comes back on its volumes.
-    pub(crate) fn has_come_back(&self) -> bool {
-        self.has_run() && !self.failed_undelete
     }
 }
 

@@ -169,6 +169,7 @@ fn release<'s>(
     sets.sort_by_key(|(set, _)| !set.is_stateful());
     let name = key.name.join("-");
     let shown = match sets.as_slice() {
+        _ if profile.naming_resource().is_some() => name.clone(),
         [(only, _)] if key.unit.is_empty() && only.is_whole() => only.owner.name.to_string(),
         _ => name.clone(),
     };

@@ -124,6 +124,8 @@ pub(crate) struct ResourceKind {
     pub(crate) plural: Option<String>,
     /// Computes the name of a member's resource.
     pub(crate) name: Option<Expression>,
+    /// Whether the database has the kind and the name of this resource.
+    pub(crate) names_database: bool,
     /// Whether a pod is a member only if such a resource owns it or its workload.
     pub(crate) owns_members: bool,
 }
@@ -169,6 +171,11 @@ impl Profile {
     /// Returns every kind of custom resource that it reads, the main one first.
     pub(crate) fn kinds(&self) -> impl Iterator<Item = &ResourceKind> {
         self.resource.iter().chain(&self.related)
+    }
+
+    /// Returns the kind of resource whose name its databases have, unless they have that of a workload.
+    pub(crate) fn naming_resource(&self) -> Option<&ResourceKind> {
+        self.resource.as_ref().filter(|resource| resource.names_database)
     }
 }
 

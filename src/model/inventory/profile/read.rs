@@ -150,7 +150,7 @@ impl Reader {
             synchronous: self.expression(&spec.get("synchronous"), Subject::Quorum, COUNT),
             assumptions: self.list(&spec.get("assumptions"), Self::assumption),
             quorum: rules.iter().map(|it| self.quorum_rule(it)).collect(),
-            resource: self.resource(&spec.get("resource")),
+            resource: self.main_resource(spec),
             related: self.list(&spec.get("related"), Self::resource),
             peer_ports: self.list(&spec.get("peerPorts"), Self::count),
             needs_api_server: self.flag(&spec.get("needsApiServer")),
@@ -162,6 +162,17 @@ impl Reader {
             updates: self.updates(spec),
             ..profile
         }
+    }
+
+    fn main_resource(&mut self, spec: &Field<'_>) -> Option<ResourceKind> {
+        let resource = self.resource(&spec.get("resource"))?;
+
+        let labels = spec.peek("groupBy").and_then(|labels| labels.as_array());
+        if resource.names_database && labels.is_none_or(|labels| labels.len() != 1) {
+            let expected = "the one label that has the resource's name, for `namesDatabase`";
+            self.errors.push(spec.get("groupBy").unreadable(expected));
+        }
+        Some(resource)
     }
 
     fn updates(&mut self, spec: &Field<'_>) -> Vec<UpdateTable> {
@@ -306,6 +317,7 @@ impl Reader {
             kind: self.take(field.get("kind").required_string()).to_owned(),
             plural: self.take(field.get("plural").string()).map(str::to_owned),
             name: self.expression_with(&field.get("name"), signature),
+            names_database: self.flag(&field.get("namesDatabase")),
             owns_members: self.flag(&field.get("ownsMembers")),
         })
     }

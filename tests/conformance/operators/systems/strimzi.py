@@ -101,13 +101,6 @@ class Strimzi(System):
         ready = sum(pod_set.get("status", {}).get("readyPods", 0) for pod_set in pod_sets)
         return is_observed and conditions.get("Ready") == "True" and ready == size
 
-    def report(self) -> Object:
-        """firebreak finds the database by the name of its Kafka, but may list it under that of a pool's pods."""
-        result = self.cluster.firebreak("databases", f"{self.namespace}/{NAME}", "--format=json")
-        assert result.returncode == 0, result.stderr
-        [database] = json.loads(result.stdout)["databases"]
-        return dict(database)
-
     def initialize(self) -> None:
         self.ask(min(self.uids()), "create")
 

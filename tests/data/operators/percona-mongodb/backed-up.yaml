@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T18:26:29Z'
+  creationTimestamp: '2027-01-08T21:26:27Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-percona-mongodb
   name: scenario-percona-mongodb
-  resourceVersion: '4173'
-  uid: f07ba4ee-b92d-4ee1-bea1-f76c4a7f1c92
+  resourceVersion: '743'
+  uid: 4c0e1b87-5312-420b-bff1-28bbbb284ad2
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T17:35:52Z'
+  creationTimestamp: '2027-01-08T21:22:26Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '5816'
-  uid: 82b95cc1-9360-4205-889a-85a0b48f411e
+  resourceVersion: '1644'
+  uid: 358ed693-77ff-4528-b2dc-89a98260ce63
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T18:38:38Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:30:56Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T18:38:38Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:30:56Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T18:38:38Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:30:56Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T18:38:38Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:30:56Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T18:26:31Z'
+  creationTimestamp: '2027-01-08T21:26:29Z'
   labels:
     scenario: scenario-percona-mongodb
   name: scenario-percona-mongodb
-  resourceVersion: '4181'
-  uid: 19fd8dd0-c232-4bd3-9256-958f87bb2b7c
+  resourceVersion: '748'
+  uid: 31ea0e86-baa7-4cb8-b792-227d5b2d358b
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,102 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:33Z'
+  creationTimestamp: '2027-01-08T21:26:31Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-10
-  resourceVersion: '4785'
-  uid: a808543d-71b6-40bf-8968-4323c5b12ee8
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: mongod-data-orders-rs0-2
-    namespace: scenario-percona-mongodb
-    resourceVersion: '4769'
-    uid: 2de9f3f0-b527-419d-afb2-c41dea6c8d05
-  hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-10
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-percona-mongodb
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T18:27:43Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-13
-  resourceVersion: '4669'
-  uid: d3b77297-6b4e-4943-a20a-8f04a50b857c
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: mongod-data-orders-rs0-0
-    namespace: scenario-percona-mongodb
-    resourceVersion: '4651'
-    uid: 07202d6e-953c-41e0-80c2-3c3cb9106507
-  hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-13
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-percona-mongodb
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T18:27:10Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:34Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-16
-  resourceVersion: '4725'
-  uid: ea583b65-6a40-42cd-9da8-059199e28aa2
+  name: scenario-percona-mongodb-1799443590-17
+  resourceVersion: '1293'
+  uid: 359d386b-fbc9-46b2-b907-445e58169a7f
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: mongod-data-orders-rs0-1
     namespace: scenario-percona-mongodb
-    resourceVersion: '4709'
-    uid: 7cbcb00b-2dbb-4db4-82e9-800d3713f60f
+    resourceVersion: '1278'
+    uid: 13110ed8-e1a2-473d-8758-2c9c4690b3c1
   hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-16
+    path: /tmp/scenario-percona-mongodb-1799443590-17
     type: ''
   nodeAffinity:
     required:
@@ -200,16 +112,104 @@ spec:
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T18:27:26Z'
+  lastPhaseTransitionTime: '2027-01-08T21:27:24Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:26:31Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799443590-18
+  resourceVersion: '1235'
+  uid: da90284b-bf16-4b18-b1a2-9584deaa7c81
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-0
+    namespace: scenario-percona-mongodb
+    resourceVersion: '1214'
+    uid: c14c4914-cd4c-4643-8bee-ae6348528ff3
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799443590-18
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T21:27:08Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:26:31Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799443590-19
+  resourceVersion: '1352'
+  uid: c3b40823-ea48-416a-9b49-19f2652ccacb
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-2
+    namespace: scenario-percona-mongodb
+    resourceVersion: '1336'
+    uid: d066f620-505a-4df5-858d-b4e049a772d3
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799443590-19
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T21:27:41Z'
   phase: Bound
 ---
 apiVersion: psmdb.percona.com/v1
 kind: PerconaServerMongoDBBackup
 metadata:
-  creationTimestamp: '2027-01-08T18:40:00Z'
+  creationTimestamp: '2027-01-08T21:32:00Z'
   finalizers:
   - internal.percona.com/release-lock
-  generateName: cron-orders-20270108184000-
+  generateName: cron-orders-20270108213200-
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -219,10 +219,10 @@ metadata:
     percona.com/backup-ancestor: daily
     percona.com/backup-type: cron
     percona.com/cluster: orders
-  name: cron-orders-20270108184000-pwkks
+  name: cron-orders-20270108213200-jzqk6
   namespace: scenario-percona-mongodb
-  resourceVersion: '5964'
-  uid: 94f015c4-6bc9-4494-ab74-102b3b463b20
+  resourceVersion: '1754'
+  uid: f37d5eb9-d7da-41f8-a952-2abd849e08a6
 spec:
   clusterName: orders
   compressionType: gzip
@@ -230,25 +230,25 @@ spec:
   storageName: store
   type: logical
 status:
-  completed: '2027-01-08T18:40:10Z'
-  destination: s3://backups/scenario-percona-mongodb/orders/20270108-a9ae0d3d/2027-01-08T18:40:00Z
-  lastTransition: '2027-01-08T18:40:10Z'
-  lastWriteAt: '2027-01-08T18:40:08Z'
-  pbmName: '2027-01-08T18:40:00Z'
-  pbmPod: orders-rs0-0.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
+  completed: '2027-01-08T21:32:11Z'
+  destination: s3://backups/scenario-percona-mongodb/orders/20270108-70cbbcb2/2027-01-08T21:32:00Z
+  lastTransition: '2027-01-08T21:32:11Z'
+  lastWriteAt: '2027-01-08T21:32:08Z'
+  pbmName: '2027-01-08T21:32:00Z'
+  pbmPod: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
   pbmPods:
-    rs0: orders-rs0-0.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
+    rs0: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
   replsetNames:
   - rs0
   s3:
     bucket: backups
     credentialsSecret: backup-credentials
     endpointUrl: http://s3.s3.svc.cluster.local:8333
-    prefix: scenario-percona-mongodb/orders/20270108-a9ae0d3d
+    prefix: scenario-percona-mongodb/orders/20270108-70cbbcb2
     region: us-east-1
     serverSideEncryption: {}
-  size: 69.38KB
-  start: '2027-01-08T18:40:01Z'
+  size: 58.99KB
+  start: '2027-01-08T21:32:01Z'
   state: ready
   storageName: store
   type: logical
@@ -257,15 +257,15 @@ apiVersion: psmdb.percona.com/v1
 kind: PerconaServerMongoDB
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-percona-mongodb","spec":{"backup":{"enabled":true,"image":"percona/percona-backup-mongodb:2.15.0","storages":{"store":{"s3":{"bucket":"backups","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","prefix":"scenario-percona-mongodb/orders/20270108-a9ae0d3d","region":"us-east-1"},"type":"s3"}},"tasks":[{"enabled":true,"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 6 * * *","storageName":"store"}]}},"stamp":"20270108-a9ae0d3d"}'
-  creationTimestamp: '2027-01-08T18:27:07Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-percona-mongodb","spec":{"backup":{"enabled":true,"image":"percona/percona-backup-mongodb:2.15.0","storages":{"store":{"s3":{"bucket":"backups","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","prefix":"scenario-percona-mongodb/orders/20270108-70cbbcb2","region":"us-east-1"},"type":"s3"}},"tasks":[{"enabled":true,"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 9 * * *","storageName":"store"}]}},"stamp":"20270108-70cbbcb2"}'
+  creationTimestamp: '2027-01-08T21:27:04Z'
   finalizers:
   - percona.com/delete-psmdb-pvc
   generation: 2
   name: orders
   namespace: scenario-percona-mongodb
-  resourceVersion: '5869'
-  uid: 73a9629e-0020-4098-88cb-d8c6bbbd893e
+  resourceVersion: '1697'
+  uid: 2ccee648-e550-4439-84a0-de58141b10c7
 spec:
   backup:
     enabled: true
@@ -277,7 +277,7 @@ spec:
           bucket: backups
           credentialsSecret: backup-credentials
           endpointUrl: http://s3.s3.svc.cluster.local:8333
-          prefix: scenario-percona-mongodb/orders/20270108-a9ae0d3d
+          prefix: scenario-percona-mongodb/orders/20270108-70cbbcb2
           region: us-east-1
         type: s3
     tasks:
@@ -287,7 +287,7 @@ spec:
         count: 7
         deleteFromStorage: false
         type: count
-      schedule: 40 18 * * *
+      schedule: 32 21 * * *
       storageName: store
   crVersion: 1.23.0
   image: percona/percona-server-mongodb:8.0.23
@@ -313,29 +313,29 @@ spec:
   upgradeOptions:
     apply: disabled
 status:
-  backupConfigHash: ad9bced84ee898adabc60ca499a2f6734cabc51e67c0b5d31883e98eec06f84f
+  backupConfigHash: bbe03cf89dc0089bb8a48d289330d622c983e20e6dc065a8379e6e23bad4e893
   backupImage: percona/percona-backup-mongodb:2.15.0
   backupVersion: 2.15.0
   conditions:
-  - lastTransitionTime: '2027-01-08T18:27:07Z'
+  - lastTransitionTime: '2027-01-08T21:27:05Z'
     status: 'False'
     type: sharding
-  - lastTransitionTime: '2027-01-08T18:27:10Z'
+  - lastTransitionTime: '2027-01-08T21:27:07Z'
     status: 'True'
     type: TLSSecretsReady
-  - lastTransitionTime: '2027-01-08T18:27:10Z'
+  - lastTransitionTime: '2027-01-08T21:27:08Z'
     status: 'True'
     type: initializing
-  - lastTransitionTime: '2027-01-08T18:28:41Z'
+  - lastTransitionTime: '2027-01-08T21:28:40Z'
     reason: PBMConfigurationIsUpToDate
     status: 'True'
     type: PBMReady
-  - lastTransitionTime: '2027-01-08T18:28:40Z'
-    message: 'reconcile configuration: resync: wait for resync: wait for resync to start: check PBM locks: get lock data: get locks: context deadline exceeded'
+  - lastTransitionTime: '2027-01-08T21:28:38Z'
+    message: 'reconcile configuration: resync: wait for resync: wait for resync to start: resync is not started until deadline'
     reason: ErrorReconcile
     status: 'True'
     type: error
-  - lastTransitionTime: '2027-01-08T18:28:43Z'
+  - lastTransitionTime: '2027-01-08T21:28:40Z'
     status: 'True'
     type: ready
   host: orders-rs0.scenario-percona-mongodb.svc.cluster.local
@@ -349,16 +349,16 @@ status:
       members:
         orders-rs0-0:
           name: orders-rs0-0.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
-          state: 2
-          stateStr: SECONDARY
+          state: 1
+          stateStr: PRIMARY
         orders-rs0-1:
           name: orders-rs0-1.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
           state: 2
           stateStr: SECONDARY
         orders-rs0-2:
           name: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
-          state: 1
-          stateStr: PRIMARY
+          state: 2
+          stateStr: SECONDARY
       ready: 3
       size: 3
       status: ready
@@ -369,8 +369,8 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sImFubm90YXRpb25zIjp7InBlcmNvbmEuY29tL3NzbC1oYXNoIjoiYmRkODg1NjI3MjhjMjU4NGVhOTM0Y2RkNDI4MTI3ZmIiLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6ImQzYjgxY2M3MzAwMDNjMDVmYmExZjM0OTM4YmQ0ZTEzIn19LCJzcGVjIjp7InZvbHVtZXMiOlt7Im5hbWUiOiJiaW4iLCJlbXB0eURpciI6e319LHsibmFtZSI6Im1vbmdvc2giLCJlbXB0eURpciI6e319LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5Iiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtbW9uZ29kYi1lbmNyeXB0aW9uLWtleSIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyJ9fV0sImluaXRDb250YWluZXJzIjpbeyJuYW1lIjoibW9uZ28taW5pdCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiLW9wZXJhdG9yOjEuMjMuMCIsImNvbW1hbmQiOlsiL2luaXQtZW50cnlwb2ludC5zaCJdLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJiaW4iLCJtb3VudFBhdGgiOiIvb3B0L3BlcmNvbmEifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6Im1vbmdvZCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiOjguMC4yMyIsImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL3BzLWVudHJ5LnNoIl0sImFyZ3MiOlsiLS1iaW5kX2lwX2FsbCIsIi0tYXV0aCIsIi0tZGJwYXRoPS9kYXRhL2RiIiwiLS1wb3J0PTI3MDE3IiwiLS1yZXBsU2V0PXJzMCIsIi0tc3RvcmFnZUVuZ2luZT13aXJlZFRpZ2VyIiwiLS1yZWxheFBlcm1DaGVja3MiLCItLXNzbEFsbG93SW52YWxpZENlcnRpZmljYXRlcyIsIi0tY2x1c3RlckF1dGhNb2RlPXg1MDkiLCItLXRsc01vZGU9cHJlZmVyVExTIiwiLS1lbmFibGVFbmNyeXB0aW9uIiwiLS1lbmNyeXB0aW9uS2V5RmlsZT0vZXRjL21vbmdvZGItZW5jcnlwdGlvbi9lbmNyeXB0aW9uLWtleSIsIi0td2lyZWRUaWdlckluZGV4UHJlZml4Q29tcHJlc3Npb249dHJ1ZSIsIi0tcXVpZXQiXSwid29ya2luZ0RpciI6Ii9kYXRhL2RiIiwicG9ydHMiOlt7Im5hbWUiOiJtb25nb2RiIiwiY29udGFpbmVyUG9ydCI6MjcwMTd9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMtdXNlcnMiLCJvcHRpb25hbCI6ZmFsc2V9fV0sImVudiI6W3sibmFtZSI6IlNFUlZJQ0VfTkFNRSIsInZhbHVlIjoib3JkZXJzIn0seyJuYW1lIjoiTkFNRVNQQUNFIiwidmFsdWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSx7Im5hbWUiOiJNT05HT0RCX1BPUlQiLCJ2YWx1ZSI6IjI3MDE3In0seyJuYW1lIjoiTU9OR09EQl9SRVBMU0VUIiwidmFsdWUiOiJyczAifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifSx7Im5hbWUiOiJzc2wiLCJyZWFkT25seSI6dHJ1ZSwibW91bnRQYXRoIjoiL2V0Yy9tb25nb2RiLXNzbCJ9LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsLWludGVybmFsIn0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn0seyJuYW1lIjoibW9uZ29zaCIsIm1vdW50UGF0aCI6Ii8ubW9uZ29kYiJ9LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5IiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1lbmNyeXB0aW9uIn0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL3VzZXJzLXNlY3JldCJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL21vbmdvZGItaGVhbHRoY2hlY2siLCJrOHMiLCJsaXZlbmVzcyIsIi0tc3NsIiwiLS1zc2xJbnNlY3VyZSIsIi0tc3NsQ0FGaWxlIiwiL2V0Yy9tb25nb2RiLXNzbC9jYS5jcnQiLCItLXNzbFBFTUtleUZpbGUiLCIvdG1wL3Rscy5wZW0iLCItLXN0YXJ0dXBEZWxheVNlY29uZHMiLCI3MjAwIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjo2MCwidGltZW91dFNlY29uZHMiOjEwLCJwZXJpb2RTZWNvbmRzIjozMCwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvbW9uZ29kYi1oZWFsdGhjaGVjayIsIms4cyIsInJlYWRpbmVzcyIsIi0tY29tcG9uZW50IiwibW9uZ29kIiwiLS1zc2wiLCItLXNzbEluc2VjdXJlIiwiLS1zc2xDQUZpbGUiLCIvZXRjL21vbmdvZGItc3NsL2NhLmNydCIsIi0tc3NsUEVNS2V5RmlsZSIsIi90bXAvdGxzLnBlbSJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6MTAsInRpbWVvdXRTZWNvbmRzIjoxMCwicGVyaW9kU2Vjb25kcyI6MTAsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQiLCJzZWN1cml0eUNvbnRleHQiOnsicnVuQXNVc2VyIjoxMDAxLCJydW5Bc05vblJvb3QiOnRydWV9fSx7Im5hbWUiOiJiYWNrdXAtYWdlbnQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1iYWNrdXAtbW9uZ29kYjoyLjE1LjAiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wYm0tZW50cnkuc2giXSwiYXJncyI6WyJwYm0tYWdlbnQtZW50cnlwb2ludCJdLCJlbnYiOlt7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1VTRVJfRVNDQVBFRCIsIm9wdGlvbmFsIjpmYWxzZX19fSx7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1BBU1NXT1JEX0VTQ0FQRUQiLCJvcHRpb25hbCI6ZmFsc2V9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfUkVQTFNFVCIsInZhbHVlIjoicnMwIn0seyJuYW1lIjoiUEJNX01PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJQQk1fQUdFTlRfU0lERUNBUiIsInZhbHVlIjoidHJ1ZSJ9LHsibmFtZSI6IlBCTV9BR0VOVF9TSURFQ0FSX1NMRUVQIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUE9EX05BTUUiLCJ2YWx1ZUZyb20iOnsiZmllbGRSZWYiOnsiZmllbGRQYXRoIjoibWV0YWRhdGEubmFtZSJ9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfVVJJIiwidmFsdWUiOiJtb25nb2RiOi8vJChQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSk6JChQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRClAbG9jYWxob3N0OiQoUEJNX01PTkdPREJfUE9SVCkvP3Rscz10cnVlXHUwMDI2dGxzQ2VydGlmaWNhdGVLZXlGaWxlPS90bXAvdGxzLnBlbVx1MDAyNnRsc0NBRmlsZT0vZXRjL21vbmdvZGItc3NsL2NhLmNydFx1MDAyNnRsc0luc2VjdXJlPXRydWUifSx7Im5hbWUiOiJQQk1fQUdFTlRfVExTX0VOQUJMRUQiLCJ2YWx1ZSI6InRydWUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoiYmluIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCIsInNlY3VyaXR5Q29udGV4dCI6eyJydW5Bc1VzZXIiOjEwMDEsInJ1bkFzTm9uUm9vdCI6dHJ1ZX19XSwicmVzdGFydFBvbGljeSI6IkFsd2F5cyIsInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjo2MCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCIsInNlY3VyaXR5Q29udGV4dCI6eyJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sia2luZCI6IlBlcnNpc3RlbnRWb2x1bWVDbGFpbSIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7Im5hbWUiOiJtb25nb2QtZGF0YSIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LCJzcGVjIjp7ImFjY2Vzc01vZGVzIjpbIlJlYWRXcml0ZU9uY2UiXSwicmVzb3VyY2VzIjp7InJlcXVlc3RzIjp7InN0b3JhZ2UiOiIxR2kifX0sInN0b3JhZ2VDbGFzc05hbWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSwic3RhdHVzIjp7fX1dLCJzZXJ2aWNlTmFtZSI6Im9yZGVycy1yczAiLCJ1cGRhdGVTdHJhdGVneSI6eyJ0eXBlIjoiT25EZWxldGUifX0=
-  creationTimestamp: '2027-01-08T18:27:10Z'
+    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sImFubm90YXRpb25zIjp7InBlcmNvbmEuY29tL3NzbC1oYXNoIjoiZWUyMWVlOTFhMmY5MmVjOTVjNTU4YWZiZDNiMGMyYzciLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6IjE2Y2UzMmNkOTExMTZmOGEzYzcwNmY3Y2Q3ZTliNTQyIn19LCJzcGVjIjp7InZvbHVtZXMiOlt7Im5hbWUiOiJiaW4iLCJlbXB0eURpciI6e319LHsibmFtZSI6Im1vbmdvc2giLCJlbXB0eURpciI6e319LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5Iiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtbW9uZ29kYi1lbmNyeXB0aW9uLWtleSIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyJ9fV0sImluaXRDb250YWluZXJzIjpbeyJuYW1lIjoibW9uZ28taW5pdCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiLW9wZXJhdG9yOjEuMjMuMCIsImNvbW1hbmQiOlsiL2luaXQtZW50cnlwb2ludC5zaCJdLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJiaW4iLCJtb3VudFBhdGgiOiIvb3B0L3BlcmNvbmEifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6Im1vbmdvZCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiOjguMC4yMyIsImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL3BzLWVudHJ5LnNoIl0sImFyZ3MiOlsiLS1iaW5kX2lwX2FsbCIsIi0tYXV0aCIsIi0tZGJwYXRoPS9kYXRhL2RiIiwiLS1wb3J0PTI3MDE3IiwiLS1yZXBsU2V0PXJzMCIsIi0tc3RvcmFnZUVuZ2luZT13aXJlZFRpZ2VyIiwiLS1yZWxheFBlcm1DaGVja3MiLCItLXNzbEFsbG93SW52YWxpZENlcnRpZmljYXRlcyIsIi0tY2x1c3RlckF1dGhNb2RlPXg1MDkiLCItLXRsc01vZGU9cHJlZmVyVExTIiwiLS1lbmFibGVFbmNyeXB0aW9uIiwiLS1lbmNyeXB0aW9uS2V5RmlsZT0vZXRjL21vbmdvZGItZW5jcnlwdGlvbi9lbmNyeXB0aW9uLWtleSIsIi0td2lyZWRUaWdlckluZGV4UHJlZml4Q29tcHJlc3Npb249dHJ1ZSIsIi0tcXVpZXQiXSwid29ya2luZ0RpciI6Ii9kYXRhL2RiIiwicG9ydHMiOlt7Im5hbWUiOiJtb25nb2RiIiwiY29udGFpbmVyUG9ydCI6MjcwMTd9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMtdXNlcnMiLCJvcHRpb25hbCI6ZmFsc2V9fV0sImVudiI6W3sibmFtZSI6IlNFUlZJQ0VfTkFNRSIsInZhbHVlIjoib3JkZXJzIn0seyJuYW1lIjoiTkFNRVNQQUNFIiwidmFsdWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSx7Im5hbWUiOiJNT05HT0RCX1BPUlQiLCJ2YWx1ZSI6IjI3MDE3In0seyJuYW1lIjoiTU9OR09EQl9SRVBMU0VUIiwidmFsdWUiOiJyczAifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifSx7Im5hbWUiOiJzc2wiLCJyZWFkT25seSI6dHJ1ZSwibW91bnRQYXRoIjoiL2V0Yy9tb25nb2RiLXNzbCJ9LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsLWludGVybmFsIn0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn0seyJuYW1lIjoibW9uZ29zaCIsIm1vdW50UGF0aCI6Ii8ubW9uZ29kYiJ9LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5IiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1lbmNyeXB0aW9uIn0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL3VzZXJzLXNlY3JldCJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL21vbmdvZGItaGVhbHRoY2hlY2siLCJrOHMiLCJsaXZlbmVzcyIsIi0tc3NsIiwiLS1zc2xJbnNlY3VyZSIsIi0tc3NsQ0FGaWxlIiwiL2V0Yy9tb25nb2RiLXNzbC9jYS5jcnQiLCItLXNzbFBFTUtleUZpbGUiLCIvdG1wL3Rscy5wZW0iLCItLXN0YXJ0dXBEZWxheVNlY29uZHMiLCI3MjAwIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjo2MCwidGltZW91dFNlY29uZHMiOjEwLCJwZXJpb2RTZWNvbmRzIjozMCwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvbW9uZ29kYi1oZWFsdGhjaGVjayIsIms4cyIsInJlYWRpbmVzcyIsIi0tY29tcG9uZW50IiwibW9uZ29kIiwiLS1zc2wiLCItLXNzbEluc2VjdXJlIiwiLS1zc2xDQUZpbGUiLCIvZXRjL21vbmdvZGItc3NsL2NhLmNydCIsIi0tc3NsUEVNS2V5RmlsZSIsIi90bXAvdGxzLnBlbSJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6MTAsInRpbWVvdXRTZWNvbmRzIjoxMCwicGVyaW9kU2Vjb25kcyI6MTAsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQiLCJzZWN1cml0eUNvbnRleHQiOnsicnVuQXNVc2VyIjoxMDAxLCJydW5Bc05vblJvb3QiOnRydWV9fSx7Im5hbWUiOiJiYWNrdXAtYWdlbnQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1iYWNrdXAtbW9uZ29kYjoyLjE1LjAiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wYm0tZW50cnkuc2giXSwiYXJncyI6WyJwYm0tYWdlbnQtZW50cnlwb2ludCJdLCJlbnYiOlt7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1VTRVJfRVNDQVBFRCIsIm9wdGlvbmFsIjpmYWxzZX19fSx7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1BBU1NXT1JEX0VTQ0FQRUQiLCJvcHRpb25hbCI6ZmFsc2V9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfUkVQTFNFVCIsInZhbHVlIjoicnMwIn0seyJuYW1lIjoiUEJNX01PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJQQk1fQUdFTlRfU0lERUNBUiIsInZhbHVlIjoidHJ1ZSJ9LHsibmFtZSI6IlBCTV9BR0VOVF9TSURFQ0FSX1NMRUVQIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUE9EX05BTUUiLCJ2YWx1ZUZyb20iOnsiZmllbGRSZWYiOnsiZmllbGRQYXRoIjoibWV0YWRhdGEubmFtZSJ9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfVVJJIiwidmFsdWUiOiJtb25nb2RiOi8vJChQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSk6JChQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRClAbG9jYWxob3N0OiQoUEJNX01PTkdPREJfUE9SVCkvP3Rscz10cnVlXHUwMDI2dGxzQ2VydGlmaWNhdGVLZXlGaWxlPS90bXAvdGxzLnBlbVx1MDAyNnRsc0NBRmlsZT0vZXRjL21vbmdvZGItc3NsL2NhLmNydFx1MDAyNnRsc0luc2VjdXJlPXRydWUifSx7Im5hbWUiOiJQQk1fQUdFTlRfVExTX0VOQUJMRUQiLCJ2YWx1ZSI6InRydWUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoiYmluIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCIsInNlY3VyaXR5Q29udGV4dCI6eyJydW5Bc1VzZXIiOjEwMDEsInJ1bkFzTm9uUm9vdCI6dHJ1ZX19XSwicmVzdGFydFBvbGljeSI6IkFsd2F5cyIsInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjo2MCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCIsInNlY3VyaXR5Q29udGV4dCI6eyJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sia2luZCI6IlBlcnNpc3RlbnRWb2x1bWVDbGFpbSIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7Im5hbWUiOiJtb25nb2QtZGF0YSIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LCJzcGVjIjp7ImFjY2Vzc01vZGVzIjpbIlJlYWRXcml0ZU9uY2UiXSwicmVzb3VyY2VzIjp7InJlcXVlc3RzIjp7InN0b3JhZ2UiOiIxR2kifX0sInN0b3JhZ2VDbGFzc05hbWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSwic3RhdHVzIjp7fX1dLCJzZXJ2aWNlTmFtZSI6Im9yZGVycy1yczAiLCJ1cGRhdGVTdHJhdGVneSI6eyJ0eXBlIjoiT25EZWxldGUifX0=
+  creationTimestamp: '2027-01-08T21:27:07Z'
   generation: 1
   labels:
     app.kubernetes.io/component: mongod
@@ -386,9 +386,9 @@ metadata:
     controller: true
     kind: PerconaServerMongoDB
     name: orders
-    uid: 73a9629e-0020-4098-88cb-d8c6bbbd893e
-  resourceVersion: '5830'
-  uid: 633e9a18-866c-4f07-bed1-31bb680a2023
+    uid: 2ccee648-e550-4439-84a0-de58141b10c7
+  resourceVersion: '1395'
+  uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -408,8 +408,8 @@ spec:
   template:
     metadata:
       annotations:
-        percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-        percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
+        percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+        percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
       labels:
         app.kubernetes.io/component: mongod
         app.kubernetes.io/instance: orders
@@ -637,11 +637,11 @@ status:
   availableReplicas: 3
   collisionCount: 0
   currentReplicas: 3
-  currentRevision: orders-rs0-7d76747696
+  currentRevision: orders-rs0-7cb8bb6cd6
   observedGeneration: 1
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-rs0-7d76747696
+  updateRevision: orders-rs0-7cb8bb6cd6
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -649,12 +649,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T18:28:59Z'
+  creationTimestamp: '2027-01-08T21:29:11Z'
   generation: 1
   name: client
   namespace: scenario-percona-mongodb
-  resourceVersion: '4925'
-  uid: 5e2ebfc1-16af-4127-9591-13127c5a5f79
+  resourceVersion: '1509'
+  uid: 865983cd-32e7-41b1-901b-16795b9b484c
 spec:
   containers:
   - command:
@@ -662,7 +662,7 @@ spec:
     - /pods/mongodb_client.py
     - write
     - orders-rs0.scenario-percona-mongodb.svc.cluster.local
-    - '943293700'
+    - '944374800'
     env:
     - name: MONGODB_USER
       valueFrom:
@@ -713,27 +713,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-08T21:29:12Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:59Z'
+    lastTransitionTime: '2027-01-08T21:29:11Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-08T21:29:12Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-08T21:29:12Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:59Z'
+    lastTransitionTime: '2027-01-08T21:29:11Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -749,24 +749,24 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:29:00Z'
+        startedAt: '2027-01-08T21:29:11Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.23
+  podIP: 10.244.0.9
   qosClass: Burstable
-  startTime: '2027-01-08T18:28:59Z'
+  startTime: '2027-01-08T21:29:11Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-    percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
-  creationTimestamp: '2027-01-08T18:27:10Z'
+    percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+    percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+  creationTimestamp: '2027-01-08T21:27:08Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -777,7 +777,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-rs0-7d76747696
+    controller-revision-hash: orders-rs0-7cb8bb6cd6
     statefulset.kubernetes.io/pod-name: orders-rs0-0
   name: orders-rs0-0
   namespace: scenario-percona-mongodb
@@ -787,9 +787,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '4705'
-  uid: 340e196f-16fd-4151-85d0-49858b5c0183
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '1274'
+  uid: 412e9b8a-e9f8-45fc-be93-9aa8a61728a5
 spec:
   containers:
   - args:
@@ -1009,27 +1009,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:13Z'
+    lastTransitionTime: '2027-01-08T21:27:10Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:13Z'
+    lastTransitionTime: '2027-01-08T21:27:10Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:26Z'
+    lastTransitionTime: '2027-01-08T21:27:24Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:26Z'
+    lastTransitionTime: '2027-01-08T21:27:24Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:11Z'
+    lastTransitionTime: '2027-01-08T21:27:08Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1043,7 +1043,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:13Z'
+        startedAt: '2027-01-08T21:27:10Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1064,7 +1064,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:13Z'
+        startedAt: '2027-01-08T21:27:10Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1098,25 +1098,25 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:27:12Z'
+        finishedAt: '2027-01-08T21:27:09Z'
         reason: Completed
-        startedAt: '2027-01-08T18:27:12Z'
+        startedAt: '2027-01-08T21:27:09Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.20
+  podIP: 10.244.0.6
   qosClass: BestEffort
-  startTime: '2027-01-08T18:27:11Z'
+  startTime: '2027-01-08T21:27:08Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-    percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
-  creationTimestamp: '2027-01-08T18:37:54Z'
+    percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+    percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+  creationTimestamp: '2027-01-08T21:27:24Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -1127,7 +1127,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-rs0-7d76747696
+    controller-revision-hash: orders-rs0-7cb8bb6cd6
     statefulset.kubernetes.io/pod-name: orders-rs0-1
   name: orders-rs0-1
   namespace: scenario-percona-mongodb
@@ -1137,9 +1137,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '5826'
-  uid: adf8be7e-1e6b-4f59-8074-aeeb8245e571
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '1332'
+  uid: 346e02d0-a407-4579-b89c-9d7211035bd9
 spec:
   containers:
   - args:
@@ -1359,27 +1359,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:38:32Z'
+    lastTransitionTime: '2027-01-08T21:27:26Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:38:32Z'
+    lastTransitionTime: '2027-01-08T21:27:27Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:38:44Z'
+    lastTransitionTime: '2027-01-08T21:27:40Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:38:44Z'
+    lastTransitionTime: '2027-01-08T21:27:40Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:38:30Z'
+    lastTransitionTime: '2027-01-08T21:27:25Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1393,7 +1393,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:38:32Z'
+        startedAt: '2027-01-08T21:27:28Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1414,7 +1414,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:38:32Z'
+        startedAt: '2027-01-08T21:27:27Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1448,25 +1448,25 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:38:31Z'
+        finishedAt: '2027-01-08T21:27:26Z'
         reason: Completed
-        startedAt: '2027-01-08T18:38:31Z'
+        startedAt: '2027-01-08T21:27:26Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.25
+  podIP: 10.244.0.7
   qosClass: BestEffort
-  startTime: '2027-01-08T18:38:30Z'
+  startTime: '2027-01-08T21:27:25Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-    percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
-  creationTimestamp: '2027-01-08T18:27:43Z'
+    percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+    percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+  creationTimestamp: '2027-01-08T21:27:41Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -1477,7 +1477,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-rs0-7d76747696
+    controller-revision-hash: orders-rs0-7cb8bb6cd6
     statefulset.kubernetes.io/pod-name: orders-rs0-2
   name: orders-rs0-2
   namespace: scenario-percona-mongodb
@@ -1487,9 +1487,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '4823'
-  uid: 6f561f5b-bb52-4556-9441-ee23108d0e05
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '1391'
+  uid: dacb46bb-fdf6-49f1-9e10-6e1f9d710b38
 spec:
   containers:
   - args:
@@ -1709,27 +1709,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:46Z'
+    lastTransitionTime: '2027-01-08T21:27:43Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:47Z'
+    lastTransitionTime: '2027-01-08T21:27:43Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:00Z'
+    lastTransitionTime: '2027-01-08T21:27:58Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:00Z'
+    lastTransitionTime: '2027-01-08T21:27:58Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:44Z'
+    lastTransitionTime: '2027-01-08T21:27:41Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1743,7 +1743,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:48Z'
+        startedAt: '2027-01-08T21:27:44Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1764,7 +1764,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:47Z'
+        startedAt: '2027-01-08T21:27:43Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1798,17 +1798,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:27:46Z'
+        finishedAt: '2027-01-08T21:27:42Z'
         reason: Completed
-        startedAt: '2027-01-08T18:27:46Z'
+        startedAt: '2027-01-08T21:27:42Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.22
+  podIP: 10.244.0.8
   qosClass: BestEffort
-  startTime: '2027-01-08T18:27:44Z'
+  startTime: '2027-01-08T21:27:41Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -1816,7 +1816,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:27:10Z'
+  creationTimestamp: '2027-01-08T21:27:08Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1828,8 +1828,8 @@ metadata:
     app.kubernetes.io/replset: rs0
   name: mongod-data-orders-rs0-0
   namespace: scenario-percona-mongodb
-  resourceVersion: '4666'
-  uid: 07202d6e-953c-41e0-80c2-3c3cb9106507
+  resourceVersion: '1223'
+  uid: c14c4914-cd4c-4643-8bee-ae6348528ff3
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1838,7 +1838,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-13
+  volumeName: scenario-percona-mongodb-1799443590-18
 status:
   accessModes:
   - ReadWriteOnce
@@ -1852,7 +1852,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:27:26Z'
+  creationTimestamp: '2027-01-08T21:27:24Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1864,8 +1864,8 @@ metadata:
     app.kubernetes.io/replset: rs0
   name: mongod-data-orders-rs0-1
   namespace: scenario-percona-mongodb
-  resourceVersion: '4720'
-  uid: 7cbcb00b-2dbb-4db4-82e9-800d3713f60f
+  resourceVersion: '1286'
+  uid: 13110ed8-e1a2-473d-8758-2c9c4690b3c1
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1874,7 +1874,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-16
+  volumeName: scenario-percona-mongodb-1799443590-17
 status:
   accessModes:
   - ReadWriteOnce
@@ -1888,7 +1888,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:27:43Z'
+  creationTimestamp: '2027-01-08T21:27:41Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1900,8 +1900,8 @@ metadata:
     app.kubernetes.io/replset: rs0
   name: mongod-data-orders-rs0-2
   namespace: scenario-percona-mongodb
-  resourceVersion: '4780'
-  uid: 2de9f3f0-b527-419d-afb2-c41dea6c8d05
+  resourceVersion: '1348'
+  uid: d066f620-505a-4df5-858d-b4e049a772d3
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1910,7 +1910,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-10
+  volumeName: scenario-percona-mongodb-1799443590-19
 status:
   accessModes:
   - ReadWriteOnce
@@ -1923,7 +1923,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im1vbmdvZGIiLCJhcHBQcm90b2NvbCI6Im1vbmdvIiwicG9ydCI6MjcwMTcsInRhcmdldFBvcnQiOjI3MDE3fV0sInNlbGVjdG9yIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYiIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcmVwbHNldCI6InJzMCJ9LCJjbHVzdGVySVAiOiJOb25lIn0=
-  creationTimestamp: '2027-01-08T18:27:10Z'
+  creationTimestamp: '2027-01-08T21:27:07Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: percona-server-mongodb-operator
@@ -1937,9 +1937,9 @@ metadata:
     controller: true
     kind: PerconaServerMongoDB
     name: orders
-    uid: 73a9629e-0020-4098-88cb-d8c6bbbd893e
-  resourceVersion: '4642'
-  uid: 450aa764-fc60-4020-b2e7-8fbfb3440ca2
+    uid: 2ccee648-e550-4439-84a0-de58141b10c7
+  resourceVersion: '1209'
+  uid: 8b262441-1c8e-4f88-a927-f8c577aa331d
 spec:
   clusterIP: None
   clusterIPs:
@@ -1969,8 +1969,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLW1vbmdvZC1yczAiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLXJzMCIsInVpZCI6IjYzM2U5YTE4LTg2NmMtNGYwNy1iZWQxLTMxYmI2ODBhMjAyMyIsImNvbnRyb2xsZXIiOnRydWV9XX0sInNwZWMiOnsic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
-  creationTimestamp: '2027-01-08T18:27:10Z'
+    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLW1vbmdvZC1yczAiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLXJzMCIsInVpZCI6IjRmOTIyM2MyLTg4MzEtNDIyNy04N2Y3LTk4NGZkNmU2ZjM4YiIsImNvbnRyb2xsZXIiOnRydWV9XX0sInNwZWMiOnsic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
+  creationTimestamp: '2027-01-08T21:27:08Z'
   generation: 1
   labels:
     app.kubernetes.io/component: mongod
@@ -1986,9 +1986,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '5827'
-  uid: eca149f8-3f08-4818-bdee-5f2c3462fa23
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '1393'
+  uid: 2f0d8754-287e-4bc0-bc9a-24b7c475035c
 spec:
   maxUnavailable: 1
   selector:
@@ -2001,7 +2001,7 @@ spec:
       app.kubernetes.io/replset: rs0
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T18:38:44Z'
+  - lastTransitionTime: '2027-01-08T21:27:58Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -2017,8 +2017,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:38:44Z'
-  creationTimestamp: '2027-01-08T18:27:10Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T21:27:58Z'
+  creationTimestamp: '2027-01-08T21:27:07Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: percona-server-mongodb-operator
@@ -2029,34 +2029,34 @@ metadata:
     service.kubernetes.io/headless: ''
   name: orders-rs0
   namespace: scenario-percona-mongodb
-  resourceVersion: '5828'
-  uid: 6b760920-bd6d-4dda-a3e5-6afaf49cdfcb
+  resourceVersion: '1392'
+  uid: 99c8d82e-fbe2-4abc-9a3c-47101fae3c95
 subsets:
 - addresses:
   - hostname: orders-rs0-0
-    ip: 10.244.0.20
+    ip: 10.244.0.6
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-0
       namespace: scenario-percona-mongodb
-      uid: 340e196f-16fd-4151-85d0-49858b5c0183
-  - hostname: orders-rs0-2
-    ip: 10.244.0.22
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-rs0-2
-      namespace: scenario-percona-mongodb
-      uid: 6f561f5b-bb52-4556-9441-ee23108d0e05
+      uid: 412e9b8a-e9f8-45fc-be93-9aa8a61728a5
   - hostname: orders-rs0-1
-    ip: 10.244.0.25
+    ip: 10.244.0.7
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-1
       namespace: scenario-percona-mongodb
-      uid: adf8be7e-1e6b-4f59-8074-aeeb8245e571
+      uid: 346e02d0-a407-4579-b89c-9d7211035bd9
+  - hostname: orders-rs0-2
+    ip: 10.244.0.8
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-rs0-2
+      namespace: scenario-percona-mongodb
+      uid: dacb46bb-fdf6-49f1-9e10-6e1f9d710b38
   ports:
   - appProtocol: mongo
     name: mongodb

@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T18:26:29Z'
+  creationTimestamp: '2027-01-08T21:26:27Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-percona-mongodb
   name: scenario-percona-mongodb
-  resourceVersion: '4173'
-  uid: f07ba4ee-b92d-4ee1-bea1-f76c4a7f1c92
+  resourceVersion: '743'
+  uid: 4c0e1b87-5312-420b-bff1-28bbbb284ad2
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T17:35:52Z'
+  creationTimestamp: '2027-01-08T21:22:26Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '5351'
-  uid: 82b95cc1-9360-4205-889a-85a0b48f411e
+  resourceVersion: '3256'
+  uid: 358ed693-77ff-4528-b2dc-89a98260ce63
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T18:33:31Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:46:12Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T18:33:31Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:46:12Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T18:33:31Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:46:12Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T18:33:31Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T21:46:12Z'
+    lastTransitionTime: '2027-01-08T21:22:26Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T18:26:31Z'
+  creationTimestamp: '2027-01-08T21:26:29Z'
   labels:
     scenario: scenario-percona-mongodb
   name: scenario-percona-mongodb
-  resourceVersion: '4181'
-  uid: 19fd8dd0-c232-4bd3-9256-958f87bb2b7c
+  resourceVersion: '748'
+  uid: 31ea0e86-baa7-4cb8-b792-227d5b2d358b
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,102 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:33Z'
+  creationTimestamp: '2027-01-08T21:26:31Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-10
-  resourceVersion: '4785'
-  uid: a808543d-71b6-40bf-8968-4323c5b12ee8
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: mongod-data-orders-rs0-2
-    namespace: scenario-percona-mongodb
-    resourceVersion: '4769'
-    uid: 2de9f3f0-b527-419d-afb2-c41dea6c8d05
-  hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-10
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-percona-mongodb
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T18:27:43Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-13
-  resourceVersion: '4669'
-  uid: d3b77297-6b4e-4943-a20a-8f04a50b857c
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: mongod-data-orders-rs0-0
-    namespace: scenario-percona-mongodb
-    resourceVersion: '4651'
-    uid: 07202d6e-953c-41e0-80c2-3c3cb9106507
-  hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-13
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-percona-mongodb
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T18:27:10Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:34Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-16
-  resourceVersion: '4725'
-  uid: ea583b65-6a40-42cd-9da8-059199e28aa2
+  name: scenario-percona-mongodb-1799443590-17
+  resourceVersion: '1293'
+  uid: 359d386b-fbc9-46b2-b907-445e58169a7f
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: mongod-data-orders-rs0-1
     namespace: scenario-percona-mongodb
-    resourceVersion: '4709'
-    uid: 7cbcb00b-2dbb-4db4-82e9-800d3713f60f
+    resourceVersion: '1278'
+    uid: 13110ed8-e1a2-473d-8758-2c9c4690b3c1
   hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-16
+    path: /tmp/scenario-percona-mongodb-1799443590-17
     type: ''
   nodeAffinity:
     required:
@@ -200,22 +112,248 @@ spec:
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T18:27:26Z'
+  lastPhaseTransitionTime: '2027-01-08T21:27:24Z'
   phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:26:31Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799443590-18
+  resourceVersion: '1235'
+  uid: da90284b-bf16-4b18-b1a2-9584deaa7c81
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-0
+    namespace: scenario-percona-mongodb
+    resourceVersion: '1214'
+    uid: c14c4914-cd4c-4643-8bee-ae6348528ff3
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799443590-18
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T21:27:08Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:26:31Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799443590-19
+  resourceVersion: '1352'
+  uid: c3b40823-ea48-416a-9b49-19f2652ccacb
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-2
+    namespace: scenario-percona-mongodb
+    resourceVersion: '1336'
+    uid: d066f620-505a-4df5-858d-b4e049a772d3
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799443590-19
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T21:27:41Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:26:30Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799443590-3
+  resourceVersion: '3139'
+  uid: 6f1e2b33-2edf-44ad-a824-91b6ffe63cf1
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-4
+    namespace: scenario-percona-mongodb
+    resourceVersion: '3124'
+    uid: 3bf5d022-3c18-45af-bc8d-9d80052c2871
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799443590-3
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T21:45:04Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:26:30Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799443590-6
+  resourceVersion: '3079'
+  uid: 4769300d-f71c-4a80-ae02-39573d7d4e18
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-3
+    namespace: scenario-percona-mongodb
+    resourceVersion: '3060'
+    uid: 03d01fc2-3482-4866-aa80-9c0faba1af1d
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799443590-6
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T21:44:46Z'
+  phase: Bound
+---
+apiVersion: psmdb.percona.com/v1
+kind: PerconaServerMongoDBBackup
+metadata:
+  creationTimestamp: '2027-01-08T21:32:00Z'
+  finalizers:
+  - internal.percona.com/release-lock
+  generateName: cron-orders-20270108213200-
+  generation: 1
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: percona-server-mongodb-operator
+    app.kubernetes.io/name: percona-server-mongodb
+    app.kubernetes.io/part-of: percona-server-mongodb
+    percona.com/backup-ancestor: daily
+    percona.com/backup-type: cron
+    percona.com/cluster: orders
+  name: cron-orders-20270108213200-jzqk6
+  namespace: scenario-percona-mongodb
+  resourceVersion: '1754'
+  uid: f37d5eb9-d7da-41f8-a952-2abd849e08a6
+spec:
+  clusterName: orders
+  compressionType: gzip
+  startingDeadlineSeconds: 120
+  storageName: store
+  type: logical
+status:
+  completed: '2027-01-08T21:32:11Z'
+  destination: s3://backups/scenario-percona-mongodb/orders/20270108-70cbbcb2/2027-01-08T21:32:00Z
+  lastTransition: '2027-01-08T21:32:11Z'
+  lastWriteAt: '2027-01-08T21:32:08Z'
+  pbmName: '2027-01-08T21:32:00Z'
+  pbmPod: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
+  pbmPods:
+    rs0: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
+  replsetNames:
+  - rs0
+  s3:
+    bucket: backups
+    credentialsSecret: backup-credentials
+    endpointUrl: http://s3.s3.svc.cluster.local:8333
+    prefix: scenario-percona-mongodb/orders/20270108-70cbbcb2
+    region: us-east-1
+    serverSideEncryption: {}
+  size: 58.99KB
+  start: '2027-01-08T21:32:01Z'
+  state: ready
+  storageName: store
+  type: logical
 ---
 apiVersion: psmdb.percona.com/v1
 kind: PerconaServerMongoDB
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-percona-mongodb","spec":{"backup":{"enabled":true,"image":"percona/percona-backup-mongodb:2.15.0","storages":{"store":{"s3":{"bucket":"backups","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","prefix":"scenario-percona-mongodb/orders/20270108-a9ae0d3d","region":"us-east-1"},"type":"s3"}},"tasks":[{"enabled":true,"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 6 * * *","storageName":"store"}]}},"stamp":"20270108-a9ae0d3d"}'
-  creationTimestamp: '2027-01-08T18:27:07Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-percona-mongodb","spec":{"backup":{"enabled":true,"image":"percona/percona-backup-mongodb:2.15.0","storages":{"store":{"s3":{"bucket":"backups","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","prefix":"scenario-percona-mongodb/orders/20270108-70cbbcb2","region":"us-east-1"},"type":"s3"}},"tasks":[{"enabled":true,"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 9 * * *","storageName":"store"}]}},"stamp":"20270108-70cbbcb2"}'
+  creationTimestamp: '2027-01-08T21:27:04Z'
   finalizers:
   - percona.com/delete-psmdb-pvc
-  generation: 1
+  generation: 6
   name: orders
   namespace: scenario-percona-mongodb
-  resourceVersion: '5519'
-  uid: 73a9629e-0020-4098-88cb-d8c6bbbd893e
+  resourceVersion: '3426'
+  uid: 2ccee648-e550-4439-84a0-de58141b10c7
 spec:
   backup:
     enabled: true
@@ -227,7 +365,7 @@ spec:
           bucket: backups
           credentialsSecret: backup-credentials
           endpointUrl: http://s3.s3.svc.cluster.local:8333
-          prefix: scenario-percona-mongodb/orders/20270108-a9ae0d3d
+          prefix: scenario-percona-mongodb/orders/20270108-70cbbcb2
           region: us-east-1
         type: s3
     tasks:
@@ -237,7 +375,7 @@ spec:
         count: 7
         deleteFromStorage: false
         type: count
-      schedule: 0 6 * * *
+      schedule: 32 21 * * *
       storageName: store
   crVersion: 1.23.0
   image: percona/percona-server-mongodb:8.0.23
@@ -245,6 +383,11 @@ spec:
   replsets:
   - affinity:
       antiAffinityTopologyKey: none
+    annotations:
+      restarted: '2027-01-08T21:41:49Z'
+    configuration: 'operationProfiling: {slowOpThresholdMs: 200}
+
+      '
     name: rs0
     readinessProbe:
       failureThreshold: 3
@@ -263,35 +406,35 @@ spec:
   upgradeOptions:
     apply: disabled
 status:
-  backupConfigHash: ad9bced84ee898adabc60ca499a2f6734cabc51e67c0b5d31883e98eec06f84f
+  backupConfigHash: bbe03cf89dc0089bb8a48d289330d622c983e20e6dc065a8379e6e23bad4e893
   backupImage: percona/percona-backup-mongodb:2.15.0
   backupVersion: 2.15.0
   conditions:
-  - lastTransitionTime: '2027-01-08T18:27:07Z'
+  - lastTransitionTime: '2027-01-08T21:27:05Z'
     status: 'False'
     type: sharding
-  - lastTransitionTime: '2027-01-08T18:27:10Z'
+  - lastTransitionTime: '2027-01-08T21:27:07Z'
     status: 'True'
     type: TLSSecretsReady
-  - lastTransitionTime: '2027-01-08T18:27:10Z'
+  - lastTransitionTime: '2027-01-08T21:27:08Z'
     status: 'True'
     type: initializing
-  - lastTransitionTime: '2027-01-08T18:28:41Z'
+  - lastTransitionTime: '2027-01-08T21:28:40Z'
     reason: PBMConfigurationIsUpToDate
     status: 'True'
     type: PBMReady
-  - lastTransitionTime: '2027-01-08T18:28:40Z'
-    message: 'reconcile configuration: resync: wait for resync: wait for resync to start: check PBM locks: get lock data: get locks: context deadline exceeded'
+  - lastTransitionTime: '2027-01-08T21:28:38Z'
+    message: 'reconcile configuration: resync: wait for resync: wait for resync to start: resync is not started until deadline'
     reason: ErrorReconcile
     status: 'True'
     type: error
-  - lastTransitionTime: '2027-01-08T18:28:43Z'
+  - lastTransitionTime: '2027-01-08T21:28:40Z'
     status: 'True'
     type: ready
   host: orders-rs0.scenario-percona-mongodb.svc.cluster.local
   mongoImage: percona/percona-server-mongodb:8.0.23
   mongoVersion: 8.0.23
-  observedGeneration: 1
+  observedGeneration: 6
   ready: 3
   replsets:
     rs0:
@@ -299,16 +442,16 @@ status:
       members:
         orders-rs0-0:
           name: orders-rs0-0.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
-          state: 2
-          stateStr: SECONDARY
-        orders-rs0-1:
-          name: orders-rs0-1.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
-          state: 8
-          stateStr: (not reachable/healthy)
-        orders-rs0-2:
-          name: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
           state: 1
           stateStr: PRIMARY
+        orders-rs0-1:
+          name: orders-rs0-1.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
+          state: 2
+          stateStr: SECONDARY
+        orders-rs0-2:
+          name: orders-rs0-2.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
+          state: 8
+          stateStr: (not reachable/healthy)
       ready: 3
       size: 3
       status: ready
@@ -319,9 +462,9 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sImFubm90YXRpb25zIjp7InBlcmNvbmEuY29tL3NzbC1oYXNoIjoiYmRkODg1NjI3MjhjMjU4NGVhOTM0Y2RkNDI4MTI3ZmIiLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6ImQzYjgxY2M3MzAwMDNjMDVmYmExZjM0OTM4YmQ0ZTEzIn19LCJzcGVjIjp7InZvbHVtZXMiOlt7Im5hbWUiOiJiaW4iLCJlbXB0eURpciI6e319LHsibmFtZSI6Im1vbmdvc2giLCJlbXB0eURpciI6e319LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5Iiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtbW9uZ29kYi1lbmNyeXB0aW9uLWtleSIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyJ9fV0sImluaXRDb250YWluZXJzIjpbeyJuYW1lIjoibW9uZ28taW5pdCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiLW9wZXJhdG9yOjEuMjMuMCIsImNvbW1hbmQiOlsiL2luaXQtZW50cnlwb2ludC5zaCJdLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJiaW4iLCJtb3VudFBhdGgiOiIvb3B0L3BlcmNvbmEifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6Im1vbmdvZCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiOjguMC4yMyIsImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL3BzLWVudHJ5LnNoIl0sImFyZ3MiOlsiLS1iaW5kX2lwX2FsbCIsIi0tYXV0aCIsIi0tZGJwYXRoPS9kYXRhL2RiIiwiLS1wb3J0PTI3MDE3IiwiLS1yZXBsU2V0PXJzMCIsIi0tc3RvcmFnZUVuZ2luZT13aXJlZFRpZ2VyIiwiLS1yZWxheFBlcm1DaGVja3MiLCItLXNzbEFsbG93SW52YWxpZENlcnRpZmljYXRlcyIsIi0tY2x1c3RlckF1dGhNb2RlPXg1MDkiLCItLXRsc01vZGU9cHJlZmVyVExTIiwiLS1lbmFibGVFbmNyeXB0aW9uIiwiLS1lbmNyeXB0aW9uS2V5RmlsZT0vZXRjL21vbmdvZGItZW5jcnlwdGlvbi9lbmNyeXB0aW9uLWtleSIsIi0td2lyZWRUaWdlckluZGV4UHJlZml4Q29tcHJlc3Npb249dHJ1ZSIsIi0tcXVpZXQiXSwid29ya2luZ0RpciI6Ii9kYXRhL2RiIiwicG9ydHMiOlt7Im5hbWUiOiJtb25nb2RiIiwiY29udGFpbmVyUG9ydCI6MjcwMTd9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMtdXNlcnMiLCJvcHRpb25hbCI6ZmFsc2V9fV0sImVudiI6W3sibmFtZSI6IlNFUlZJQ0VfTkFNRSIsInZhbHVlIjoib3JkZXJzIn0seyJuYW1lIjoiTkFNRVNQQUNFIiwidmFsdWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSx7Im5hbWUiOiJNT05HT0RCX1BPUlQiLCJ2YWx1ZSI6IjI3MDE3In0seyJuYW1lIjoiTU9OR09EQl9SRVBMU0VUIiwidmFsdWUiOiJyczAifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifSx7Im5hbWUiOiJzc2wiLCJyZWFkT25seSI6dHJ1ZSwibW91bnRQYXRoIjoiL2V0Yy9tb25nb2RiLXNzbCJ9LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsLWludGVybmFsIn0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn0seyJuYW1lIjoibW9uZ29zaCIsIm1vdW50UGF0aCI6Ii8ubW9uZ29kYiJ9LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5IiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1lbmNyeXB0aW9uIn0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL3VzZXJzLXNlY3JldCJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL21vbmdvZGItaGVhbHRoY2hlY2siLCJrOHMiLCJsaXZlbmVzcyIsIi0tc3NsIiwiLS1zc2xJbnNlY3VyZSIsIi0tc3NsQ0FGaWxlIiwiL2V0Yy9tb25nb2RiLXNzbC9jYS5jcnQiLCItLXNzbFBFTUtleUZpbGUiLCIvdG1wL3Rscy5wZW0iLCItLXN0YXJ0dXBEZWxheVNlY29uZHMiLCI3MjAwIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjo2MCwidGltZW91dFNlY29uZHMiOjEwLCJwZXJpb2RTZWNvbmRzIjozMCwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvbW9uZ29kYi1oZWFsdGhjaGVjayIsIms4cyIsInJlYWRpbmVzcyIsIi0tY29tcG9uZW50IiwibW9uZ29kIiwiLS1zc2wiLCItLXNzbEluc2VjdXJlIiwiLS1zc2xDQUZpbGUiLCIvZXRjL21vbmdvZGItc3NsL2NhLmNydCIsIi0tc3NsUEVNS2V5RmlsZSIsIi90bXAvdGxzLnBlbSJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6MTAsInRpbWVvdXRTZWNvbmRzIjoxMCwicGVyaW9kU2Vjb25kcyI6MTAsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQiLCJzZWN1cml0eUNvbnRleHQiOnsicnVuQXNVc2VyIjoxMDAxLCJydW5Bc05vblJvb3QiOnRydWV9fSx7Im5hbWUiOiJiYWNrdXAtYWdlbnQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1iYWNrdXAtbW9uZ29kYjoyLjE1LjAiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wYm0tZW50cnkuc2giXSwiYXJncyI6WyJwYm0tYWdlbnQtZW50cnlwb2ludCJdLCJlbnYiOlt7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1VTRVJfRVNDQVBFRCIsIm9wdGlvbmFsIjpmYWxzZX19fSx7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1BBU1NXT1JEX0VTQ0FQRUQiLCJvcHRpb25hbCI6ZmFsc2V9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfUkVQTFNFVCIsInZhbHVlIjoicnMwIn0seyJuYW1lIjoiUEJNX01PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJQQk1fQUdFTlRfU0lERUNBUiIsInZhbHVlIjoidHJ1ZSJ9LHsibmFtZSI6IlBCTV9BR0VOVF9TSURFQ0FSX1NMRUVQIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUE9EX05BTUUiLCJ2YWx1ZUZyb20iOnsiZmllbGRSZWYiOnsiZmllbGRQYXRoIjoibWV0YWRhdGEubmFtZSJ9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfVVJJIiwidmFsdWUiOiJtb25nb2RiOi8vJChQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSk6JChQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRClAbG9jYWxob3N0OiQoUEJNX01PTkdPREJfUE9SVCkvP3Rscz10cnVlXHUwMDI2dGxzQ2VydGlmaWNhdGVLZXlGaWxlPS90bXAvdGxzLnBlbVx1MDAyNnRsc0NBRmlsZT0vZXRjL21vbmdvZGItc3NsL2NhLmNydFx1MDAyNnRsc0luc2VjdXJlPXRydWUifSx7Im5hbWUiOiJQQk1fQUdFTlRfVExTX0VOQUJMRUQiLCJ2YWx1ZSI6InRydWUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoiYmluIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCIsInNlY3VyaXR5Q29udGV4dCI6eyJydW5Bc1VzZXIiOjEwMDEsInJ1bkFzTm9uUm9vdCI6dHJ1ZX19XSwicmVzdGFydFBvbGljeSI6IkFsd2F5cyIsInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjo2MCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCIsInNlY3VyaXR5Q29udGV4dCI6eyJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sia2luZCI6IlBlcnNpc3RlbnRWb2x1bWVDbGFpbSIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7Im5hbWUiOiJtb25nb2QtZGF0YSIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LCJzcGVjIjp7ImFjY2Vzc01vZGVzIjpbIlJlYWRXcml0ZU9uY2UiXSwicmVzb3VyY2VzIjp7InJlcXVlc3RzIjp7InN0b3JhZ2UiOiIxR2kifX0sInN0b3JhZ2VDbGFzc05hbWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSwic3RhdHVzIjp7fX1dLCJzZXJ2aWNlTmFtZSI6Im9yZGVycy1yczAiLCJ1cGRhdGVTdHJhdGVneSI6eyJ0eXBlIjoiT25EZWxldGUifX0=
-  creationTimestamp: '2027-01-08T18:27:10Z'
-  generation: 1
+    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sImFubm90YXRpb25zIjp7InBlcmNvbmEuY29tL2NvbmZpZ3VyYXRpb24taGFzaCI6IjBhZDdlZGQ3NWZlOTcxNWNjZGY2MzdjMzY2ZGQ3N2U5IiwicGVyY29uYS5jb20vc3NsLWhhc2giOiJlZTIxZWU5MWEyZjkyZWM5NWM1NThhZmJkM2IwYzJjNyIsInBlcmNvbmEuY29tL3NzbC1pbnRlcm5hbC1oYXNoIjoiMTZjZTMyY2Q5MTExNmY4YTNjNzA2ZjdjZDdlOWI1NDIiLCJyZXN0YXJ0ZWQiOiIyMDI3LTAxLTA4VDIxOjQxOjQ5WiJ9fSwic3BlYyI6eyJ2b2x1bWVzIjpbeyJuYW1lIjoiYmluIiwiZW1wdHlEaXIiOnt9fSx7Im5hbWUiOiJtb25nb3NoIiwiZW1wdHlEaXIiOnt9fSx7Im5hbWUiOiJjb25maWciLCJjb25maWdNYXAiOnsibmFtZSI6Im9yZGVycy1yczAtbW9uZ29kIiwib3B0aW9uYWwiOnRydWV9fSx7Im5hbWUiOiJvcmRlcnMtbW9uZ29kYi1lbmNyeXB0aW9uLWtleSIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLW1vbmdvZGItZW5jcnlwdGlvbi1rZXkiLCJkZWZhdWx0TW9kZSI6Mjg4LCJvcHRpb25hbCI6ZmFsc2V9fSx7Im5hbWUiOiJzc2wiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6Im9yZGVycy1zc2wiLCJkZWZhdWx0TW9kZSI6Mjg4LCJvcHRpb25hbCI6ZmFsc2V9fSx7Im5hbWUiOiJzc2wtaW50ZXJuYWwiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6Im9yZGVycy1zc2wtaW50ZXJuYWwiLCJkZWZhdWx0TW9kZSI6Mjg4LCJvcHRpb25hbCI6dHJ1ZX19LHsibmFtZSI6InVzZXJzLXNlY3JldC1maWxlIiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJpbnRlcm5hbC1vcmRlcnMtdXNlcnMifX1dLCJpbml0Q29udGFpbmVycyI6W3sibmFtZSI6Im1vbmdvLWluaXQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvcjoxLjIzLjAiLCJjb21tYW5kIjpbIi9pbml0LWVudHJ5cG9pbnQuc2giXSwicmVzb3VyY2VzIjp7fSwidm9sdW1lTW91bnRzIjpbeyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn1dLCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQifV0sImNvbnRhaW5lcnMiOlt7Im5hbWUiOiJtb25nb2QiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1zZXJ2ZXItbW9uZ29kYjo4LjAuMjMiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wcy1lbnRyeS5zaCJdLCJhcmdzIjpbIi0tYmluZF9pcF9hbGwiLCItLWF1dGgiLCItLWRicGF0aD0vZGF0YS9kYiIsIi0tcG9ydD0yNzAxNyIsIi0tcmVwbFNldD1yczAiLCItLXN0b3JhZ2VFbmdpbmU9d2lyZWRUaWdlciIsIi0tcmVsYXhQZXJtQ2hlY2tzIiwiLS1zc2xBbGxvd0ludmFsaWRDZXJ0aWZpY2F0ZXMiLCItLWNsdXN0ZXJBdXRoTW9kZT14NTA5IiwiLS10bHNNb2RlPXByZWZlclRMUyIsIi0tZW5hYmxlRW5jcnlwdGlvbiIsIi0tZW5jcnlwdGlvbktleUZpbGU9L2V0Yy9tb25nb2RiLWVuY3J5cHRpb24vZW5jcnlwdGlvbi1rZXkiLCItLXdpcmVkVGlnZXJJbmRleFByZWZpeENvbXByZXNzaW9uPXRydWUiLCItLWNvbmZpZz0vZXRjL21vbmdvZGItY29uZmlnL21vbmdvZC5jb25mIiwiLS1xdWlldCJdLCJ3b3JraW5nRGlyIjoiL2RhdGEvZGIiLCJwb3J0cyI6W3sibmFtZSI6Im1vbmdvZGIiLCJjb250YWluZXJQb3J0IjoyNzAxN31dLCJlbnZGcm9tIjpbeyJzZWNyZXRSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsIm9wdGlvbmFsIjpmYWxzZX19XSwiZW52IjpbeyJuYW1lIjoiU0VSVklDRV9OQU1FIiwidmFsdWUiOiJvcmRlcnMifSx7Im5hbWUiOiJOQU1FU1BBQ0UiLCJ2YWx1ZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LHsibmFtZSI6Ik1PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJNT05HT0RCX1JFUExTRVQiLCJ2YWx1ZSI6InJzMCJ9XSwicmVzb3VyY2VzIjp7fSwidm9sdW1lTW91bnRzIjpbeyJuYW1lIjoibW9uZ29kLWRhdGEiLCJtb3VudFBhdGgiOiIvZGF0YS9kYiJ9LHsibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoic3NsLWludGVybmFsIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1zc2wtaW50ZXJuYWwifSx7Im5hbWUiOiJjb25maWciLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItY29uZmlnIn0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn0seyJuYW1lIjoibW9uZ29zaCIsIm1vdW50UGF0aCI6Ii8ubW9uZ29kYiJ9LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5IiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1lbmNyeXB0aW9uIn0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL3VzZXJzLXNlY3JldCJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL21vbmdvZGItaGVhbHRoY2hlY2siLCJrOHMiLCJsaXZlbmVzcyIsIi0tc3NsIiwiLS1zc2xJbnNlY3VyZSIsIi0tc3NsQ0FGaWxlIiwiL2V0Yy9tb25nb2RiLXNzbC9jYS5jcnQiLCItLXNzbFBFTUtleUZpbGUiLCIvdG1wL3Rscy5wZW0iLCItLXN0YXJ0dXBEZWxheVNlY29uZHMiLCI3MjAwIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjo2MCwidGltZW91dFNlY29uZHMiOjEwLCJwZXJpb2RTZWNvbmRzIjozMCwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvbW9uZ29kYi1oZWFsdGhjaGVjayIsIms4cyIsInJlYWRpbmVzcyIsIi0tY29tcG9uZW50IiwibW9uZ29kIiwiLS1zc2wiLCItLXNzbEluc2VjdXJlIiwiLS1zc2xDQUZpbGUiLCIvZXRjL21vbmdvZGItc3NsL2NhLmNydCIsIi0tc3NsUEVNS2V5RmlsZSIsIi90bXAvdGxzLnBlbSJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6MTAsInRpbWVvdXRTZWNvbmRzIjoxMCwicGVyaW9kU2Vjb25kcyI6MTAsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQiLCJzZWN1cml0eUNvbnRleHQiOnsicnVuQXNVc2VyIjoxMDAxLCJydW5Bc05vblJvb3QiOnRydWV9fSx7Im5hbWUiOiJiYWNrdXAtYWdlbnQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1iYWNrdXAtbW9uZ29kYjoyLjE1LjAiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wYm0tZW50cnkuc2giXSwiYXJncyI6WyJwYm0tYWdlbnQtZW50cnlwb2ludCJdLCJlbnYiOlt7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1VTRVJfRVNDQVBFRCIsIm9wdGlvbmFsIjpmYWxzZX19fSx7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1BBU1NXT1JEX0VTQ0FQRUQiLCJvcHRpb25hbCI6ZmFsc2V9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfUkVQTFNFVCIsInZhbHVlIjoicnMwIn0seyJuYW1lIjoiUEJNX01PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJQQk1fQUdFTlRfU0lERUNBUiIsInZhbHVlIjoidHJ1ZSJ9LHsibmFtZSI6IlBCTV9BR0VOVF9TSURFQ0FSX1NMRUVQIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUE9EX05BTUUiLCJ2YWx1ZUZyb20iOnsiZmllbGRSZWYiOnsiZmllbGRQYXRoIjoibWV0YWRhdGEubmFtZSJ9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfVVJJIiwidmFsdWUiOiJtb25nb2RiOi8vJChQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSk6JChQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRClAbG9jYWxob3N0OiQoUEJNX01PTkdPREJfUE9SVCkvP3Rscz10cnVlXHUwMDI2dGxzQ2VydGlmaWNhdGVLZXlGaWxlPS90bXAvdGxzLnBlbVx1MDAyNnRsc0NBRmlsZT0vZXRjL21vbmdvZGItc3NsL2NhLmNydFx1MDAyNnRsc0luc2VjdXJlPXRydWUifSx7Im5hbWUiOiJQQk1fQUdFTlRfVExTX0VOQUJMRUQiLCJ2YWx1ZSI6InRydWUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoiYmluIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCIsInNlY3VyaXR5Q29udGV4dCI6eyJydW5Bc1VzZXIiOjEwMDEsInJ1bkFzTm9uUm9vdCI6dHJ1ZX19XSwicmVzdGFydFBvbGljeSI6IkFsd2F5cyIsInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjo2MCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCIsInNlY3VyaXR5Q29udGV4dCI6eyJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sia2luZCI6IlBlcnNpc3RlbnRWb2x1bWVDbGFpbSIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7Im5hbWUiOiJtb25nb2QtZGF0YSIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LCJzcGVjIjp7ImFjY2Vzc01vZGVzIjpbIlJlYWRXcml0ZU9uY2UiXSwicmVzb3VyY2VzIjp7InJlcXVlc3RzIjp7InN0b3JhZ2UiOiIxR2kifX0sInN0b3JhZ2VDbGFzc05hbWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSwic3RhdHVzIjp7fX1dLCJzZXJ2aWNlTmFtZSI6Im9yZGVycy1yczAiLCJ1cGRhdGVTdHJhdGVneSI6eyJ0eXBlIjoiT25EZWxldGUifX0=
+  creationTimestamp: '2027-01-08T21:27:07Z'
+  generation: 6
   labels:
     app.kubernetes.io/component: mongod
     app.kubernetes.io/instance: orders
@@ -336,9 +479,9 @@ metadata:
     controller: true
     kind: PerconaServerMongoDB
     name: orders
-    uid: 73a9629e-0020-4098-88cb-d8c6bbbd893e
-  resourceVersion: '5345'
-  uid: 633e9a18-866c-4f07-bed1-31bb680a2023
+    uid: 2ccee648-e550-4439-84a0-de58141b10c7
+  resourceVersion: '3344'
+  uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -358,8 +501,10 @@ spec:
   template:
     metadata:
       annotations:
-        percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-        percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
+        percona.com/configuration-hash: 0ad7edd75fe9715ccdf637c366dd77e9
+        percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+        percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+        restarted: '2027-01-08T21:41:49Z'
       labels:
         app.kubernetes.io/component: mongod
         app.kubernetes.io/instance: orders
@@ -383,6 +528,7 @@ spec:
         - --enableEncryption
         - --encryptionKeyFile=/etc/mongodb-encryption/encryption-key
         - --wiredTigerIndexPrefixCompression=true
+        - --config=/etc/mongodb-config/mongod.conf
         - --quiet
         command:
         - /opt/percona/ps-entry.sh
@@ -459,6 +605,8 @@ spec:
         - mountPath: /etc/mongodb-ssl-internal
           name: ssl-internal
           readOnly: true
+        - mountPath: /etc/mongodb-config
+          name: config
         - mountPath: /opt/percona
           name: bin
         - mountPath: /.mongodb
@@ -546,6 +694,11 @@ spec:
         name: bin
       - emptyDir: {}
         name: mongosh
+      - configMap:
+          defaultMode: 420
+          name: orders-rs0-mongod
+          optional: true
+        name: config
       - name: orders-mongodb-encryption-key
         secret:
           defaultMode: 288
@@ -586,12 +739,11 @@ spec:
 status:
   availableReplicas: 3
   collisionCount: 0
-  currentReplicas: 3
-  currentRevision: orders-rs0-7d76747696
-  observedGeneration: 1
+  currentRevision: orders-rs0-7cb8bb6cd6
+  observedGeneration: 6
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-rs0-7d76747696
+  updateRevision: orders-rs0-5974bc7b69
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -599,12 +751,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T18:28:59Z'
+  creationTimestamp: '2027-01-08T21:29:11Z'
   generation: 1
   name: client
   namespace: scenario-percona-mongodb
-  resourceVersion: '4925'
-  uid: 5e2ebfc1-16af-4127-9591-13127c5a5f79
+  resourceVersion: '1509'
+  uid: 865983cd-32e7-41b1-901b-16795b9b484c
 spec:
   containers:
   - command:
@@ -612,7 +764,7 @@ spec:
     - /pods/mongodb_client.py
     - write
     - orders-rs0.scenario-percona-mongodb.svc.cluster.local
-    - '943293700'
+    - '944374800'
     env:
     - name: MONGODB_USER
       valueFrom:
@@ -663,27 +815,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-08T21:29:12Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:59Z'
+    lastTransitionTime: '2027-01-08T21:29:11Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-08T21:29:12Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-08T21:29:12Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:59Z'
+    lastTransitionTime: '2027-01-08T21:29:11Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -699,24 +851,26 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:29:00Z'
+        startedAt: '2027-01-08T21:29:11Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.23
+  podIP: 10.244.0.9
   qosClass: Burstable
-  startTime: '2027-01-08T18:28:59Z'
+  startTime: '2027-01-08T21:29:11Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-    percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
-  creationTimestamp: '2027-01-08T18:27:10Z'
+    percona.com/configuration-hash: 0ad7edd75fe9715ccdf637c366dd77e9
+    percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+    percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+    restarted: '2027-01-08T21:41:49Z'
+  creationTimestamp: '2027-01-08T21:42:43Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -727,7 +881,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-rs0-7d76747696
+    controller-revision-hash: orders-rs0-5974bc7b69
     statefulset.kubernetes.io/pod-name: orders-rs0-0
   name: orders-rs0-0
   namespace: scenario-percona-mongodb
@@ -737,9 +891,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '4705'
-  uid: 340e196f-16fd-4151-85d0-49858b5c0183
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '2868'
+  uid: 13bfd120-6682-4d0b-abf2-161b9e3b47f9
 spec:
   containers:
   - args:
@@ -756,6 +910,7 @@ spec:
     - --enableEncryption
     - --encryptionKeyFile=/etc/mongodb-encryption/encryption-key
     - --wiredTigerIndexPrefixCompression=true
+    - --config=/etc/mongodb-config/mongod.conf
     - --quiet
     command:
     - /opt/percona/ps-entry.sh
@@ -832,6 +987,8 @@ spec:
     - mountPath: /etc/mongodb-ssl-internal
       name: ssl-internal
       readOnly: true
+    - mountPath: /etc/mongodb-config
+      name: config
     - mountPath: /opt/percona
       name: bin
     - mountPath: /.mongodb
@@ -937,6 +1094,11 @@ spec:
     name: bin
   - emptyDir: {}
     name: mongosh
+  - configMap:
+      defaultMode: 420
+      name: orders-rs0-mongod
+      optional: true
+    name: config
   - name: orders-mongodb-encryption-key
     secret:
       defaultMode: 288
@@ -959,27 +1121,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:13Z'
+    lastTransitionTime: '2027-01-08T21:42:45Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:13Z'
+    lastTransitionTime: '2027-01-08T21:42:45Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:26Z'
+    lastTransitionTime: '2027-01-08T21:42:57Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:26Z'
+    lastTransitionTime: '2027-01-08T21:42:57Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:11Z'
+    lastTransitionTime: '2027-01-08T21:42:43Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -993,7 +1155,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:13Z'
+        startedAt: '2027-01-08T21:42:45Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1014,7 +1176,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:13Z'
+        startedAt: '2027-01-08T21:42:45Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1026,6 +1188,8 @@ status:
       name: ssl-internal
       readOnly: true
       recursiveReadOnly: Disabled
+    - mountPath: /etc/mongodb-config
+      name: config
     - mountPath: /opt/percona
       name: bin
     - mountPath: /.mongodb
@@ -1048,25 +1212,27 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:27:12Z'
+        finishedAt: '2027-01-08T21:42:44Z'
         reason: Completed
-        startedAt: '2027-01-08T18:27:12Z'
+        startedAt: '2027-01-08T21:42:44Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.20
+  podIP: 10.244.0.15
   qosClass: BestEffort
-  startTime: '2027-01-08T18:27:11Z'
+  startTime: '2027-01-08T21:42:43Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-    percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
-  creationTimestamp: '2027-01-08T18:32:50Z'
+    percona.com/configuration-hash: 0ad7edd75fe9715ccdf637c366dd77e9
+    percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+    percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+    restarted: '2027-01-08T21:41:49Z'
+  creationTimestamp: '2027-01-08T21:43:15Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -1077,7 +1243,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-rs0-7d76747696
+    controller-revision-hash: orders-rs0-5974bc7b69
     statefulset.kubernetes.io/pod-name: orders-rs0-1
   name: orders-rs0-1
   namespace: scenario-percona-mongodb
@@ -1087,9 +1253,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '5341'
-  uid: 256c91d3-bc77-488d-b664-d7296edf5106
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '2951'
+  uid: ef4fe891-ed49-4cb9-83e2-a07fb289b75f
 spec:
   containers:
   - args:
@@ -1106,6 +1272,7 @@ spec:
     - --enableEncryption
     - --encryptionKeyFile=/etc/mongodb-encryption/encryption-key
     - --wiredTigerIndexPrefixCompression=true
+    - --config=/etc/mongodb-config/mongod.conf
     - --quiet
     command:
     - /opt/percona/ps-entry.sh
@@ -1182,6 +1349,8 @@ spec:
     - mountPath: /etc/mongodb-ssl-internal
       name: ssl-internal
       readOnly: true
+    - mountPath: /etc/mongodb-config
+      name: config
     - mountPath: /opt/percona
       name: bin
     - mountPath: /.mongodb
@@ -1287,6 +1456,11 @@ spec:
     name: bin
   - emptyDir: {}
     name: mongosh
+  - configMap:
+      defaultMode: 420
+      name: orders-rs0-mongod
+      optional: true
+    name: config
   - name: orders-mongodb-encryption-key
     secret:
       defaultMode: 288
@@ -1309,27 +1483,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:33:15Z'
+    lastTransitionTime: '2027-01-08T21:43:17Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:33:15Z'
+    lastTransitionTime: '2027-01-08T21:43:17Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:33:28Z'
+    lastTransitionTime: '2027-01-08T21:43:30Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:33:28Z'
+    lastTransitionTime: '2027-01-08T21:43:30Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:33:13Z'
+    lastTransitionTime: '2027-01-08T21:43:15Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1343,7 +1517,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:33:15Z'
+        startedAt: '2027-01-08T21:43:17Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1364,7 +1538,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:33:15Z'
+        startedAt: '2027-01-08T21:43:17Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1376,6 +1550,8 @@ status:
       name: ssl-internal
       readOnly: true
       recursiveReadOnly: Disabled
+    - mountPath: /etc/mongodb-config
+      name: config
     - mountPath: /opt/percona
       name: bin
     - mountPath: /.mongodb
@@ -1398,25 +1574,27 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:33:14Z'
+        finishedAt: '2027-01-08T21:43:16Z'
         reason: Completed
-        startedAt: '2027-01-08T18:33:14Z'
+        startedAt: '2027-01-08T21:43:16Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.24
+  podIP: 10.244.0.16
   qosClass: BestEffort
-  startTime: '2027-01-08T18:33:13Z'
+  startTime: '2027-01-08T21:43:15Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: bdd88562728c2584ea934cdd428127fb
-    percona.com/ssl-internal-hash: d3b81cc730003c05fba1f34938bd4e13
-  creationTimestamp: '2027-01-08T18:27:43Z'
+    percona.com/configuration-hash: 0ad7edd75fe9715ccdf637c366dd77e9
+    percona.com/ssl-hash: ee21ee91a2f92ec95c558afbd3b0c2c7
+    percona.com/ssl-internal-hash: 16ce32cd91116f8a3c706f7cd7e9b542
+    restarted: '2027-01-08T21:41:49Z'
+  creationTimestamp: '2027-01-08T21:42:10Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -1427,7 +1605,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-rs0-7d76747696
+    controller-revision-hash: orders-rs0-5974bc7b69
     statefulset.kubernetes.io/pod-name: orders-rs0-2
   name: orders-rs0-2
   namespace: scenario-percona-mongodb
@@ -1437,9 +1615,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '4823'
-  uid: 6f561f5b-bb52-4556-9441-ee23108d0e05
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '2785'
+  uid: 6a897bed-a14b-4e1a-b038-5506ef62470e
 spec:
   containers:
   - args:
@@ -1456,6 +1634,7 @@ spec:
     - --enableEncryption
     - --encryptionKeyFile=/etc/mongodb-encryption/encryption-key
     - --wiredTigerIndexPrefixCompression=true
+    - --config=/etc/mongodb-config/mongod.conf
     - --quiet
     command:
     - /opt/percona/ps-entry.sh
@@ -1532,6 +1711,8 @@ spec:
     - mountPath: /etc/mongodb-ssl-internal
       name: ssl-internal
       readOnly: true
+    - mountPath: /etc/mongodb-config
+      name: config
     - mountPath: /opt/percona
       name: bin
     - mountPath: /.mongodb
@@ -1637,6 +1818,11 @@ spec:
     name: bin
   - emptyDir: {}
     name: mongosh
+  - configMap:
+      defaultMode: 420
+      name: orders-rs0-mongod
+      optional: true
+    name: config
   - name: orders-mongodb-encryption-key
     secret:
       defaultMode: 288
@@ -1659,27 +1845,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:46Z'
+    lastTransitionTime: '2027-01-08T21:42:11Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:47Z'
+    lastTransitionTime: '2027-01-08T21:42:11Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:00Z'
+    lastTransitionTime: '2027-01-08T21:42:25Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:00Z'
+    lastTransitionTime: '2027-01-08T21:42:25Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:27:44Z'
+    lastTransitionTime: '2027-01-08T21:42:10Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1693,7 +1879,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:48Z'
+        startedAt: '2027-01-08T21:42:12Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1714,7 +1900,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:27:47Z'
+        startedAt: '2027-01-08T21:42:12Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1726,6 +1912,8 @@ status:
       name: ssl-internal
       readOnly: true
       recursiveReadOnly: Disabled
+    - mountPath: /etc/mongodb-config
+      name: config
     - mountPath: /opt/percona
       name: bin
     - mountPath: /.mongodb
@@ -1748,17 +1936,17 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:27:46Z'
+        finishedAt: '2027-01-08T21:42:11Z'
         reason: Completed
-        startedAt: '2027-01-08T18:27:46Z'
+        startedAt: '2027-01-08T21:42:11Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.22
+  podIP: 10.244.0.14
   qosClass: BestEffort
-  startTime: '2027-01-08T18:27:44Z'
+  startTime: '2027-01-08T21:42:10Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -1766,7 +1954,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:27:10Z'
+  creationTimestamp: '2027-01-08T21:27:08Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1778,8 +1966,8 @@ metadata:
     app.kubernetes.io/replset: rs0
   name: mongod-data-orders-rs0-0
   namespace: scenario-percona-mongodb
-  resourceVersion: '4666'
-  uid: 07202d6e-953c-41e0-80c2-3c3cb9106507
+  resourceVersion: '1223'
+  uid: c14c4914-cd4c-4643-8bee-ae6348528ff3
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1788,7 +1976,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-13
+  volumeName: scenario-percona-mongodb-1799443590-18
 status:
   accessModes:
   - ReadWriteOnce
@@ -1802,7 +1990,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:27:26Z'
+  creationTimestamp: '2027-01-08T21:27:24Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1814,8 +2002,8 @@ metadata:
     app.kubernetes.io/replset: rs0
   name: mongod-data-orders-rs0-1
   namespace: scenario-percona-mongodb
-  resourceVersion: '4720'
-  uid: 7cbcb00b-2dbb-4db4-82e9-800d3713f60f
+  resourceVersion: '1286'
+  uid: 13110ed8-e1a2-473d-8758-2c9c4690b3c1
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1824,7 +2012,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-16
+  volumeName: scenario-percona-mongodb-1799443590-17
 status:
   accessModes:
   - ReadWriteOnce
@@ -1838,7 +2026,7 @@ metadata:
   annotations:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:27:43Z'
+  creationTimestamp: '2027-01-08T21:27:41Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1850,8 +2038,8 @@ metadata:
     app.kubernetes.io/replset: rs0
   name: mongod-data-orders-rs0-2
   namespace: scenario-percona-mongodb
-  resourceVersion: '4780'
-  uid: 2de9f3f0-b527-419d-afb2-c41dea6c8d05
+  resourceVersion: '1348'
+  uid: d066f620-505a-4df5-858d-b4e049a772d3
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1860,7 +2048,79 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-10
+  volumeName: scenario-percona-mongodb-1799443590-19
+status:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:44:46Z'
+  finalizers:
+  - kubernetes.io/pvc-protection
+  labels:
+    app.kubernetes.io/component: mongod
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: percona-server-mongodb-operator
+    app.kubernetes.io/name: percona-server-mongodb
+    app.kubernetes.io/part-of: percona-server-mongodb
+    app.kubernetes.io/replset: rs0
+  name: mongod-data-orders-rs0-3
+  namespace: scenario-percona-mongodb
+  resourceVersion: '3071'
+  uid: 03d01fc2-3482-4866-aa80-9c0faba1af1d
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 1Gi
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+  volumeName: scenario-percona-mongodb-1799443590-6
+status:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  annotations:
+    pv.kubernetes.io/bind-completed: 'yes'
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T21:45:04Z'
+  finalizers:
+  - kubernetes.io/pvc-protection
+  labels:
+    app.kubernetes.io/component: mongod
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: percona-server-mongodb-operator
+    app.kubernetes.io/name: percona-server-mongodb
+    app.kubernetes.io/part-of: percona-server-mongodb
+    app.kubernetes.io/replset: rs0
+  name: mongod-data-orders-rs0-4
+  namespace: scenario-percona-mongodb
+  resourceVersion: '3133'
+  uid: 3bf5d022-3c18-45af-bc8d-9d80052c2871
+spec:
+  accessModes:
+  - ReadWriteOnce
+  resources:
+    requests:
+      storage: 1Gi
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+  volumeName: scenario-percona-mongodb-1799443590-3
 status:
   accessModes:
   - ReadWriteOnce
@@ -1873,7 +2133,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im1vbmdvZGIiLCJhcHBQcm90b2NvbCI6Im1vbmdvIiwicG9ydCI6MjcwMTcsInRhcmdldFBvcnQiOjI3MDE3fV0sInNlbGVjdG9yIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYiIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcmVwbHNldCI6InJzMCJ9LCJjbHVzdGVySVAiOiJOb25lIn0=
-  creationTimestamp: '2027-01-08T18:27:10Z'
+  creationTimestamp: '2027-01-08T21:27:07Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: percona-server-mongodb-operator
@@ -1887,9 +2147,9 @@ metadata:
     controller: true
     kind: PerconaServerMongoDB
     name: orders
-    uid: 73a9629e-0020-4098-88cb-d8c6bbbd893e
-  resourceVersion: '4642'
-  uid: 450aa764-fc60-4020-b2e7-8fbfb3440ca2
+    uid: 2ccee648-e550-4439-84a0-de58141b10c7
+  resourceVersion: '1209'
+  uid: 8b262441-1c8e-4f88-a927-f8c577aa331d
 spec:
   clusterIP: None
   clusterIPs:
@@ -1919,8 +2179,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLW1vbmdvZC1yczAiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLXJzMCIsInVpZCI6IjYzM2U5YTE4LTg2NmMtNGYwNy1iZWQxLTMxYmI2ODBhMjAyMyIsImNvbnRyb2xsZXIiOnRydWV9XX0sInNwZWMiOnsic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
-  creationTimestamp: '2027-01-08T18:27:10Z'
+    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLW1vbmdvZC1yczAiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLXJzMCIsInVpZCI6IjRmOTIyM2MyLTg4MzEtNDIyNy04N2Y3LTk4NGZkNmU2ZjM4YiIsImNvbnRyb2xsZXIiOnRydWV9XX0sInNwZWMiOnsic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
+  creationTimestamp: '2027-01-08T21:27:08Z'
   generation: 1
   labels:
     app.kubernetes.io/component: mongod
@@ -1936,9 +2196,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: 633e9a18-866c-4f07-bed1-31bb680a2023
-  resourceVersion: '5344'
-  uid: eca149f8-3f08-4818-bdee-5f2c3462fa23
+    uid: 4f9223c2-8831-4227-87f7-984fd6e6f38b
+  resourceVersion: '3331'
+  uid: 2f0d8754-287e-4bc0-bc9a-24b7c475035c
 spec:
   maxUnavailable: 1
   selector:
@@ -1951,7 +2211,7 @@ spec:
       app.kubernetes.io/replset: rs0
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T18:33:28Z'
+  - lastTransitionTime: '2027-01-08T21:45:31Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -1964,11 +2224,30 @@ status:
   observedGeneration: 1
 ---
 apiVersion: v1
+kind: ConfigMap
+metadata:
+  creationTimestamp: '2027-01-08T21:38:57Z'
+  labels:
+    app.kubernetes.io/instance: orders
+    app.kubernetes.io/managed-by: percona-server-mongodb-operator
+    app.kubernetes.io/name: percona-server-mongodb
+    app.kubernetes.io/part-of: percona-server-mongodb
+    app.kubernetes.io/replset: rs0
+  name: orders-rs0-mongod
+  namespace: scenario-percona-mongodb
+  ownerReferences:
+  - apiVersion: psmdb.percona.com/v1
+    controller: true
+    kind: PerconaServerMongoDB
+    name: orders
+    uid: 2ccee648-e550-4439-84a0-de58141b10c7
+  resourceVersion: '2335'
+  uid: 5c5b2c28-3dcb-4b58-88e6-2a3c40a4dcae
+---
+apiVersion: v1
 kind: Endpoints
 metadata:
-  annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:33:28Z'
-  creationTimestamp: '2027-01-08T18:27:10Z'
+  creationTimestamp: '2027-01-08T21:27:07Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: percona-server-mongodb-operator
@@ -1979,34 +2258,34 @@ metadata:
     service.kubernetes.io/headless: ''
   name: orders-rs0
   namespace: scenario-percona-mongodb
-  resourceVersion: '5342'
-  uid: 6b760920-bd6d-4dda-a3e5-6afaf49cdfcb
+  resourceVersion: '3327'
+  uid: 99c8d82e-fbe2-4abc-9a3c-47101fae3c95
 subsets:
 - addresses:
-  - hostname: orders-rs0-0
-    ip: 10.244.0.20
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-rs0-0
-      namespace: scenario-percona-mongodb
-      uid: 340e196f-16fd-4151-85d0-49858b5c0183
   - hostname: orders-rs0-2
-    ip: 10.244.0.22
+    ip: 10.244.0.14
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-2
       namespace: scenario-percona-mongodb
-      uid: 6f561f5b-bb52-4556-9441-ee23108d0e05
+      uid: 6a897bed-a14b-4e1a-b038-5506ef62470e
+  - hostname: orders-rs0-0
+    ip: 10.244.0.15
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-rs0-0
+      namespace: scenario-percona-mongodb
+      uid: 13bfd120-6682-4d0b-abf2-161b9e3b47f9
   - hostname: orders-rs0-1
-    ip: 10.244.0.24
+    ip: 10.244.0.16
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-1
       namespace: scenario-percona-mongodb
-      uid: 256c91d3-bc77-488d-b664-d7296edf5106
+      uid: ef4fe891-ed49-4cb9-83e2-a07fb289b75f
   ports:
   - appProtocol: mongo
     name: mongodb

@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T17:56:31Z'
+  creationTimestamp: '2027-01-08T22:09:02Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-strimzi
   name: scenario-strimzi
-  resourceVersion: '1396'
-  uid: 6da082b6-14d8-4e05-8319-d4bca0e91d1f
+  resourceVersion: '642'
+  uid: fa45440e-f386-4af5-94c1-49c4fdd3a95b
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T17:35:52Z'
+  creationTimestamp: '2027-01-08T22:06:11Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '2217'
-  uid: 82b95cc1-9360-4205-889a-85a0b48f411e
+  resourceVersion: '377'
+  uid: eadfacd3-35e6-40d7-92e7-8d75bd044921
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T18:07:41Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:07:43Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T18:07:41Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:07:43Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T18:07:41Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:07:43Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T18:07:41Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:07:43Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T17:56:35Z'
+  creationTimestamp: '2027-01-08T22:09:04Z'
   labels:
     scenario: scenario-strimzi
   name: scenario-strimzi
-  resourceVersion: '1400'
-  uid: 4da738f6-7c5d-41e9-a222-4ee659984212
+  resourceVersion: '647'
+  uid: 1c16c9a7-1829-40c0-8c8a-46d5b63b206c
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,14 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:37Z'
+  creationTimestamp: '2027-01-08T22:09:06Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-0
-  resourceVersion: '1645'
-  uid: af060d74-0701-4845-9adf-3ed5642baa4f
+  name: scenario-strimzi-1799446145-0
+  resourceVersion: '746'
+  uid: 79d93798-6ca1-41a5-ae54-56686ed56a1d
 spec:
   accessModes:
   - ReadWriteOnce
@@ -95,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: data-orders-main-1
     namespace: scenario-strimzi
-    resourceVersion: '1625'
-    uid: 09380a3c-0d8a-4c88-b0e6-6e0329b9423e
+    resourceVersion: '726'
+    uid: 27c08d58-8907-4d59-a685-14d8dbf081eb
   hostPath:
-    path: /tmp/scenario-strimzi-1799430995-0
+    path: /tmp/scenario-strimzi-1799446145-0
     type: ''
   nodeAffinity:
     required:
@@ -112,7 +112,7 @@ spec:
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:59:30Z'
+  lastPhaseTransitionTime: '2027-01-08T22:09:29Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -121,58 +121,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:37Z'
+  creationTimestamp: '2027-01-08T22:09:07Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-11
-  resourceVersion: '1646'
-  uid: 5a693119-4e45-425a-8006-eb2f8ae87e45
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: data-orders-main-2
-    namespace: scenario-strimzi
-    resourceVersion: '1624'
-    uid: e76aded5-adc3-488b-bf5b-b74b2d6d6233
-  hostPath:
-    path: /tmp/scenario-strimzi-1799430995-11
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-strimzi
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T17:59:29Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:38Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-22
-  resourceVersion: '1637'
-  uid: e595da16-50c6-4375-b8b2-aeac416ba237
+  name: scenario-strimzi-1799446145-13
+  resourceVersion: '740'
+  uid: 04e72359-8582-44b7-9d1d-c51c28787518
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +139,10 @@ spec:
     kind: PersistentVolumeClaim
     name: data-orders-main-0
     namespace: scenario-strimzi
-    resourceVersion: '1623'
-    uid: ba1dbec6-f9ed-45ae-b4c1-8ab411dd9c08
+    resourceVersion: '724'
+    uid: 661e5394-c705-4eb7-ade2-1a2fc82a93cb
   hostPath:
-    path: /tmp/scenario-strimzi-1799430995-22
+    path: /tmp/scenario-strimzi-1799446145-13
     type: ''
   nodeAffinity:
     required:
@@ -200,7 +156,51 @@ spec:
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:59:29Z'
+  lastPhaseTransitionTime: '2027-01-08T22:09:28Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T22:09:07Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-strimzi
+  name: scenario-strimzi-1799446145-7
+  resourceVersion: '747'
+  uid: 57c92620-9159-4b52-8de2-b729ab7dae86
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: data-orders-main-2
+    namespace: scenario-strimzi
+    resourceVersion: '725'
+    uid: 048f2543-a2ef-48bb-abe5-2cb561c3d648
+  hostPath:
+    path: /tmp/scenario-strimzi-1799446145-7
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-strimzi
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T22:09:28Z'
   phase: Bound
 ---
 apiVersion: core.strimzi.io/v1
@@ -209,7 +209,7 @@ metadata:
   annotations:
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/storage: '{"type":"persistent-claim","size":"1Gi","class":"scenario-strimzi","deleteClaim":true}'
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:38Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -229,9 +229,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: extra
-    uid: 80b887da-5ff6-4710-9ec2-a5a5abab0380
-  resourceVersion: '1671'
-  uid: 87fa4c29-59d4-4bda-aec2-b6a287411d71
+    uid: 45fc51de-b50c-4a49-95c7-31c77217aa69
+  resourceVersion: '777'
+  uid: d8cf1c53-cae3-42d7-99b0-5a5f11b9eef9
 spec:
   pods: []
   selector:
@@ -252,7 +252,7 @@ metadata:
   annotations:
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/storage: '{"type":"persistent-claim","size":"1Gi","class":"scenario-strimzi","deleteClaim":true}'
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:38Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -272,9 +272,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '2010'
-  uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '1027'
+  uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
 spec:
   pods:
   - apiVersion: v1
@@ -287,8 +287,8 @@ spec:
         strimzi.io/configuration-hash: 9065aaf0
         strimzi.io/kafka-version: 4.3.1
         strimzi.io/resource-revision: 97d170e1
-        strimzi.io/revision: 2f04e459
-        strimzi.io/server-cert-hash: 4d9283329b2c5bcf091f21576672316336ee040c
+        strimzi.io/revision: 5d8b0dd4
+        strimzi.io/server-cert-hash: 209cae50b1b7b69275b8d666ef9f2c2539856d9a
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -392,8 +392,8 @@ spec:
         strimzi.io/configuration-hash: 6f182fea
         strimzi.io/kafka-version: 4.3.1
         strimzi.io/resource-revision: 97d170e1
-        strimzi.io/revision: 8488c6a5
-        strimzi.io/server-cert-hash: 52c818ca3536ee47f5af5ebf7ce66bf1db56722f
+        strimzi.io/revision: 404f3b90
+        strimzi.io/server-cert-hash: f2e84124e421d9a52653de65244b3ee06133acd4
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -497,8 +497,8 @@ spec:
         strimzi.io/configuration-hash: adcb2573
         strimzi.io/kafka-version: 4.3.1
         strimzi.io/resource-revision: 97d170e1
-        strimzi.io/revision: 6f4a0ef7
-        strimzi.io/server-cert-hash: 18ff56c0bcaa047bd01e781d7aaa54a5b28ee7da
+        strimzi.io/revision: 3fd18516
+        strimzi.io/server-cert-hash: fc13a5f2a64e6da9ae468ca8a6057a21741ed883
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -608,14 +608,14 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T17:56:40Z'
+  creationTimestamp: '2027-01-08T22:09:10Z'
   generation: 1
   labels:
     strimzi.io/cluster: orders
   name: extra
   namespace: scenario-strimzi
-  resourceVersion: '1644'
-  uid: 80b887da-5ff6-4710-9ec2-a5a5abab0380
+  resourceVersion: '749'
+  uid: 45fc51de-b50c-4a49-95c7-31c77217aa69
 spec:
   replicas: 0
   roles:
@@ -626,7 +626,7 @@ spec:
     size: 1Gi
     type: persistent-claim
 status:
-  clusterId: JIzGM7TuT6WNI3a_d11INQ
+  clusterId: XYqgoCf8T-S9C7gkzxiXDQ
   conditions: []
   labelSelector: strimzi.io/cluster=orders,strimzi.io/name=orders-kafka,strimzi.io/kind=Kafka,strimzi.io/pool-name=extra
   nodeIds: []
@@ -639,14 +639,14 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T17:56:40Z'
+  creationTimestamp: '2027-01-08T22:09:10Z'
   generation: 1
   labels:
     strimzi.io/cluster: orders
   name: main
   namespace: scenario-strimzi
-  resourceVersion: '1643'
-  uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
+  resourceVersion: '748'
+  uid: 954c4496-815f-4354-9429-d1ef889ba526
 spec:
   replicas: 3
   roles:
@@ -658,7 +658,7 @@ spec:
     size: 1Gi
     type: persistent-claim
 status:
-  clusterId: JIzGM7TuT6WNI3a_d11INQ
+  clusterId: XYqgoCf8T-S9C7gkzxiXDQ
   conditions: []
   labelSelector: strimzi.io/cluster=orders,strimzi.io/name=orders-kafka,strimzi.io/kind=Kafka,strimzi.io/pool-name=main
   nodeIds:
@@ -675,12 +675,12 @@ apiVersion: kafka.strimzi.io/v1
 kind: Kafka
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T17:56:40Z'
+  creationTimestamp: '2027-01-08T22:09:10Z'
   generation: 1
   name: orders
   namespace: scenario-strimzi
-  resourceVersion: '2017'
-  uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
+  resourceVersion: '1041'
+  uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
 spec:
   kafka:
     config:
@@ -704,14 +704,14 @@ spec:
       initialDelaySeconds: 60
       timeoutSeconds: 15
 status:
-  clusterId: JIzGM7TuT6WNI3a_d11INQ
+  clusterId: XYqgoCf8T-S9C7gkzxiXDQ
   clusterSecurity:
     authentication:
       type: strimzi-mtls
     encryption:
       type: strimzi-tls
   conditions:
-  - lastTransitionTime: '2027-01-08T18:03:39.425202894Z'
+  - lastTransitionTime: '2027-01-08T22:13:00.157673870Z'
     status: 'True'
     type: Ready
   kafkaMetadataVersion: 4.3-IV0
@@ -733,12 +733,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T18:04:22Z'
+  creationTimestamp: '2027-01-08T22:13:10Z'
   generation: 1
   name: client
   namespace: scenario-strimzi
-  resourceVersion: '2060'
-  uid: 816045f5-48ea-41ab-a67b-36478aa8c23e
+  resourceVersion: '1059'
+  uid: 0b9c5766-3366-455c-8a31-77f17922641a
 spec:
   containers:
   - command:
@@ -746,7 +746,7 @@ spec:
     - /pods/kafka_client.py
     - write
     - orders-kafka-bootstrap:9092
-    - '943145500'
+    - '944638700'
     image: strimzi/kafka:1.2.0-kafka-4.3.1
     imagePullPolicy: IfNotPresent
     name: client
@@ -786,27 +786,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:23Z'
+    lastTransitionTime: '2027-01-08T22:13:12Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:22Z'
+    lastTransitionTime: '2027-01-08T22:13:10Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:23Z'
+    lastTransitionTime: '2027-01-08T22:13:12Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:23Z'
+    lastTransitionTime: '2027-01-08T22:13:12Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:22Z'
+    lastTransitionTime: '2027-01-08T22:13:10Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -822,16 +822,16 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:04:23Z'
+        startedAt: '2027-01-08T22:13:12Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.9
+  podIP: 10.244.0.8
   qosClass: Burstable
-  startTime: '2027-01-08T18:04:22Z'
+  startTime: '2027-01-08T22:13:10Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -843,9 +843,9 @@ metadata:
     strimzi.io/configuration-hash: 9065aaf0
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/resource-revision: 97d170e1
-    strimzi.io/revision: 2f04e459
-    strimzi.io/server-cert-hash: 4d9283329b2c5bcf091f21576672316336ee040c
-  creationTimestamp: '2027-01-08T17:59:35Z'
+    strimzi.io/revision: 5d8b0dd4
+    strimzi.io/server-cert-hash: 209cae50b1b7b69275b8d666ef9f2c2539856d9a
+  creationTimestamp: '2027-01-08T22:09:38Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -870,9 +870,9 @@ metadata:
     controller: true
     kind: StrimziPodSet
     name: orders-main
-    uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
-  resourceVersion: '1987'
-  uid: 2a4ab9f2-0e1a-4b8c-9ca5-40989dd31eae
+    uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
+  resourceVersion: '1005'
+  uid: 6f0166c0-fc0e-4113-8417-751e5bbaf442
 spec:
   automountServiceAccountToken: false
   containers:
@@ -977,46 +977,41 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:38Z'
+    lastTransitionTime: '2027-01-08T22:09:45Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:35Z'
+    lastTransitionTime: '2027-01-08T22:09:39Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:03:25Z'
+    lastTransitionTime: '2027-01-08T22:12:39Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:03:25Z'
+    lastTransitionTime: '2027-01-08T22:12:39Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:35Z'
+    lastTransitionTime: '2027-01-08T22:09:38Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
   containerStatuses:
   - image: strimzi/kafka:1.2.0-kafka-4.3.1
-    lastState:
-      terminated:
-        exitCode: 1
-        finishedAt: '2027-01-08T18:00:18Z'
-        reason: Error
-        startedAt: '2027-01-08T17:59:57Z'
+    lastState: {}
     name: kafka
     ready: true
     resources: {}
-    restartCount: 2
+    restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:00:40Z'
+        startedAt: '2027-01-08T22:09:44Z'
     volumeMounts:
     - mountPath: /var/lib/kafka/data
       name: data
@@ -1029,9 +1024,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.6
+  podIP: 10.244.0.5
   qosClass: BestEffort
-  startTime: '2027-01-08T17:59:35Z'
+  startTime: '2027-01-08T22:09:39Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -1043,9 +1038,9 @@ metadata:
     strimzi.io/configuration-hash: 6f182fea
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/resource-revision: 97d170e1
-    strimzi.io/revision: 8488c6a5
-    strimzi.io/server-cert-hash: 52c818ca3536ee47f5af5ebf7ce66bf1db56722f
-  creationTimestamp: '2027-01-08T17:59:35Z'
+    strimzi.io/revision: 404f3b90
+    strimzi.io/server-cert-hash: f2e84124e421d9a52653de65244b3ee06133acd4
+  creationTimestamp: '2027-01-08T22:09:39Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -1070,9 +1065,9 @@ metadata:
     controller: true
     kind: StrimziPodSet
     name: orders-main
-    uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
-  resourceVersion: '1998'
-  uid: 62e9d8ca-8ece-4fa3-b8a6-49d7b8a24b9d
+    uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
+  resourceVersion: '1022'
+  uid: c9bd3638-47bc-4a6f-8055-57ca8ed5073f
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1177,46 +1172,41 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:38Z'
+    lastTransitionTime: '2027-01-08T22:09:44Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:35Z'
+    lastTransitionTime: '2027-01-08T22:09:39Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:03:30Z'
+    lastTransitionTime: '2027-01-08T22:12:45Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:03:30Z'
+    lastTransitionTime: '2027-01-08T22:12:45Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:35Z'
+    lastTransitionTime: '2027-01-08T22:09:39Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
   containerStatuses:
   - image: strimzi/kafka:1.2.0-kafka-4.3.1
-    lastState:
-      terminated:
-        exitCode: 1
-        finishedAt: '2027-01-08T18:00:18Z'
-        reason: Error
-        startedAt: '2027-01-08T17:59:59Z'
+    lastState: {}
     name: kafka
     ready: true
     resources: {}
-    restartCount: 2
+    restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:00:40Z'
+        startedAt: '2027-01-08T22:09:44Z'
     volumeMounts:
     - mountPath: /var/lib/kafka/data
       name: data
@@ -1229,9 +1219,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.7
+  podIP: 10.244.0.6
   qosClass: BestEffort
-  startTime: '2027-01-08T17:59:35Z'
+  startTime: '2027-01-08T22:09:39Z'
 ---
 apiVersion: v1
 kind: Pod
@@ -1243,9 +1233,9 @@ metadata:
     strimzi.io/configuration-hash: adcb2573
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/resource-revision: 97d170e1
-    strimzi.io/revision: 6f4a0ef7
-    strimzi.io/server-cert-hash: 18ff56c0bcaa047bd01e781d7aaa54a5b28ee7da
-  creationTimestamp: '2027-01-08T17:59:35Z'
+    strimzi.io/revision: 3fd18516
+    strimzi.io/server-cert-hash: fc13a5f2a64e6da9ae468ca8a6057a21741ed883
+  creationTimestamp: '2027-01-08T22:09:39Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -1270,9 +1260,9 @@ metadata:
     controller: true
     kind: StrimziPodSet
     name: orders-main
-    uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
-  resourceVersion: '2005'
-  uid: 1b274add-b962-4043-99ed-6d50dd0ee8aa
+    uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
+  resourceVersion: '1010'
+  uid: d0b01260-a0e5-468e-849c-6e01731b1638
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1377,46 +1367,41 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:38Z'
+    lastTransitionTime: '2027-01-08T22:09:46Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:35Z'
+    lastTransitionTime: '2027-01-08T22:09:40Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:03:31Z'
+    lastTransitionTime: '2027-01-08T22:12:39Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:03:31Z'
+    lastTransitionTime: '2027-01-08T22:12:39Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T17:59:35Z'
+    lastTransitionTime: '2027-01-08T22:09:40Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
   containerStatuses:
   - image: strimzi/kafka:1.2.0-kafka-4.3.1
-    lastState:
-      terminated:
-        exitCode: 1
-        finishedAt: '2027-01-08T18:00:17Z'
-        reason: Error
-        startedAt: '2027-01-08T17:59:57Z'
+    lastState: {}
     name: kafka
     ready: true
     resources: {}
-    restartCount: 2
+    restartCount: 0
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:00:38Z'
+        startedAt: '2027-01-08T22:09:46Z'
     volumeMounts:
     - mountPath: /var/lib/kafka/data
       name: data
@@ -1429,9 +1414,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.8
+  podIP: 10.244.0.7
   qosClass: BestEffort
-  startTime: '2027-01-08T17:59:35Z'
+  startTime: '2027-01-08T22:09:40Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -1440,7 +1425,7 @@ metadata:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
     strimzi.io/delete-claim: 'true'
-  creationTimestamp: '2027-01-08T17:59:29Z'
+  creationTimestamp: '2027-01-08T22:09:28Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1461,9 +1446,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1629'
-  uid: ba1dbec6-f9ed-45ae-b4c1-8ab411dd9c08
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '730'
+  uid: 661e5394-c705-4eb7-ade2-1a2fc82a93cb
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1472,7 +1457,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
-  volumeName: scenario-strimzi-1799430995-22
+  volumeName: scenario-strimzi-1799446145-13
 status:
   accessModes:
   - ReadWriteOnce
@@ -1487,7 +1472,7 @@ metadata:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
     strimzi.io/delete-claim: 'true'
-  creationTimestamp: '2027-01-08T17:59:29Z'
+  creationTimestamp: '2027-01-08T22:09:28Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1508,9 +1493,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1639'
-  uid: 09380a3c-0d8a-4c88-b0e6-6e0329b9423e
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '739'
+  uid: 27c08d58-8907-4d59-a685-14d8dbf081eb
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1519,7 +1504,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
-  volumeName: scenario-strimzi-1799430995-0
+  volumeName: scenario-strimzi-1799446145-0
 status:
   accessModes:
   - ReadWriteOnce
@@ -1534,7 +1519,7 @@ metadata:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
     strimzi.io/delete-claim: 'true'
-  creationTimestamp: '2027-01-08T17:59:29Z'
+  creationTimestamp: '2027-01-08T22:09:28Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1555,9 +1540,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1634'
-  uid: e76aded5-adc3-488b-bf5b-b74b2d6d6233
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '734'
+  uid: 048f2543-a2ef-48bb-abe5-2cb561c3d648
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1566,7 +1551,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
-  volumeName: scenario-strimzi-1799430995-11
+  volumeName: scenario-strimzi-1799446145-7
 status:
   accessModes:
   - ReadWriteOnce
@@ -1579,7 +1564,7 @@ kind: Service
 metadata:
   annotations:
     strimzi.io/discovery: "[ {\n  \"port\" : 9092,\n  \"tls\" : false,\n  \"protocol\" : \"kafka\",\n  \"auth\" : \"none\"\n} ]"
-  creationTimestamp: '2027-01-08T17:59:31Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1598,13 +1583,13 @@ metadata:
     controller: false
     kind: Kafka
     name: orders
-    uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
-  resourceVersion: '1651'
-  uid: 1b6a665c-66c7-4b94-af84-505f09d65c0f
+    uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
+  resourceVersion: '754'
+  uid: 6046ba78-0bc9-422c-bcad-5ca5eede08f3
 spec:
-  clusterIP: 10.96.0.17
+  clusterIP: 10.96.0.21
   clusterIPs:
-  - 10.96.0.17
+  - 10.96.0.21
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1631,7 +1616,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:59:31Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1649,9 +1634,9 @@ metadata:
     controller: false
     kind: Kafka
     name: orders
-    uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
-  resourceVersion: '1650'
-  uid: a12a5269-203f-4e56-8c45-c2aecb088538
+    uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
+  resourceVersion: '752'
+  uid: e5babe68-42e7-422f-9b26-e8163c0b8925
 spec:
   clusterIP: None
   clusterIPs:
@@ -1690,7 +1675,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:37Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -1709,9 +1694,9 @@ metadata:
     controller: false
     kind: Kafka
     name: orders
-    uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
-  resourceVersion: '2007'
-  uid: 76128c64-7f82-4347-ac9d-2a67f0b8b576
+    uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
+  resourceVersion: '1024'
+  uid: ccb186f8-e322-4492-901e-bb78552a2197
 spec:
   minAvailable: 2
   selector:
@@ -1721,7 +1706,7 @@ spec:
       strimzi.io/name: orders-kafka
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T18:03:31Z'
+  - lastTransitionTime: '2027-01-08T22:12:45Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -1736,7 +1721,7 @@ status:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:36Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1756,14 +1741,14 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1662'
-  uid: b985a87c-32ca-4746-a139-b99183da4c08
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '767'
+  uid: 75c5facf-5919-4693-be61-c8fed71ec87b
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:36Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1783,14 +1768,14 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1663'
-  uid: f2647d0f-721d-497e-9afe-0dcb20646def
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '769'
+  uid: 9217db52-f6a8-457d-9359-d02f852d324b
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:36Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1810,16 +1795,16 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1664'
-  uid: 9467a2f9-b1aa-42cd-b717-eb45095540e4
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '768'
+  uid: 0ddccb6a-df1c-49ea-a02f-03cc9806b39a
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:03:31Z'
-  creationTimestamp: '2027-01-08T17:59:31Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T22:12:45Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1833,31 +1818,31 @@ metadata:
     strimzi.io/name: orders-kafka
   name: orders-kafka-bootstrap
   namespace: scenario-strimzi
-  resourceVersion: '2008'
-  uid: e97aa675-29e9-4c6a-a91a-ba992fc1d84d
+  resourceVersion: '1023'
+  uid: 65c6a22b-e612-4ade-b5bf-e41403a3ee9b
 subsets:
 - addresses:
-  - ip: 10.244.0.6
+  - ip: 10.244.0.5
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-0
       namespace: scenario-strimzi
-      uid: 2a4ab9f2-0e1a-4b8c-9ca5-40989dd31eae
-  - ip: 10.244.0.7
+      uid: 6f0166c0-fc0e-4113-8417-751e5bbaf442
+  - ip: 10.244.0.6
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-1
       namespace: scenario-strimzi
-      uid: 62e9d8ca-8ece-4fa3-b8a6-49d7b8a24b9d
-  - ip: 10.244.0.8
+      uid: c9bd3638-47bc-4a6f-8055-57ca8ed5073f
+  - ip: 10.244.0.7
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-2
       namespace: scenario-strimzi
-      uid: 1b274add-b962-4043-99ed-6d50dd0ee8aa
+      uid: d0b01260-a0e5-468e-849c-6e01731b1638
   ports:
   - name: tcp-clients
     port: 9092
@@ -1869,7 +1854,7 @@ subsets:
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T17:59:31Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1883,34 +1868,34 @@ metadata:
     strimzi.io/name: orders-kafka
   name: orders-kafka-brokers
   namespace: scenario-strimzi
-  resourceVersion: '1718'
-  uid: 3219c423-5072-4f41-a15d-d23468ee8727
+  resourceVersion: '824'
+  uid: 1a8220e8-76c6-4aa2-9667-75c98f3fe62e
 subsets:
 - addresses:
   - hostname: orders-main-0
-    ip: 10.244.0.6
+    ip: 10.244.0.5
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-0
       namespace: scenario-strimzi
-      uid: 2a4ab9f2-0e1a-4b8c-9ca5-40989dd31eae
+      uid: 6f0166c0-fc0e-4113-8417-751e5bbaf442
   - hostname: orders-main-1
-    ip: 10.244.0.7
+    ip: 10.244.0.6
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-1
       namespace: scenario-strimzi
-      uid: 62e9d8ca-8ece-4fa3-b8a6-49d7b8a24b9d
+      uid: c9bd3638-47bc-4a6f-8055-57ca8ed5073f
   - hostname: orders-main-2
-    ip: 10.244.0.8
+    ip: 10.244.0.7
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-2
       namespace: scenario-strimzi
-      uid: 1b274add-b962-4043-99ed-6d50dd0ee8aa
+      uid: d0b01260-a0e5-468e-849c-6e01731b1638
   ports:
   - name: tcp-kafkaagent
     port: 8443

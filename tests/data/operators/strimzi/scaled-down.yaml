@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T17:56:31Z'
+  creationTimestamp: '2027-01-08T22:09:02Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-strimzi
   name: scenario-strimzi
-  resourceVersion: '1396'
-  uid: 6da082b6-14d8-4e05-8319-d4bca0e91d1f
+  resourceVersion: '642'
+  uid: fa45440e-f386-4af5-94c1-49c4fdd3a95b
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T17:35:52Z'
+  creationTimestamp: '2027-01-08T22:06:11Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '3793'
-  uid: 82b95cc1-9360-4205-889a-85a0b48f411e
+  resourceVersion: '1465'
+  uid: eadfacd3-35e6-40d7-92e7-8d75bd044921
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T18:23:20Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:18:57Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T18:23:20Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:18:57Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T18:23:20Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:18:57Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T18:23:20Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-08T22:18:57Z'
+    lastTransitionTime: '2027-01-08T22:06:11Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T17:56:35Z'
+  creationTimestamp: '2027-01-08T22:09:04Z'
   labels:
     scenario: scenario-strimzi
   name: scenario-strimzi
-  resourceVersion: '1400'
-  uid: 4da738f6-7c5d-41e9-a222-4ee659984212
+  resourceVersion: '647'
+  uid: 1c16c9a7-1829-40c0-8c8a-46d5b63b206c
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,14 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:37Z'
+  creationTimestamp: '2027-01-08T22:09:06Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-0
-  resourceVersion: '1645'
-  uid: af060d74-0701-4845-9adf-3ed5642baa4f
+  name: scenario-strimzi-1799446145-0
+  resourceVersion: '746'
+  uid: 79d93798-6ca1-41a5-ae54-56686ed56a1d
 spec:
   accessModes:
   - ReadWriteOnce
@@ -95,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: data-orders-main-1
     namespace: scenario-strimzi
-    resourceVersion: '1625'
-    uid: 09380a3c-0d8a-4c88-b0e6-6e0329b9423e
+    resourceVersion: '726'
+    uid: 27c08d58-8907-4d59-a685-14d8dbf081eb
   hostPath:
-    path: /tmp/scenario-strimzi-1799430995-0
+    path: /tmp/scenario-strimzi-1799446145-0
     type: ''
   nodeAffinity:
     required:
@@ -112,7 +112,7 @@ spec:
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:59:30Z'
+  lastPhaseTransitionTime: '2027-01-08T22:09:29Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -121,102 +121,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:37Z'
+  creationTimestamp: '2027-01-08T22:09:07Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-11
-  resourceVersion: '1646'
-  uid: 5a693119-4e45-425a-8006-eb2f8ae87e45
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: data-orders-main-2
-    namespace: scenario-strimzi
-    resourceVersion: '1624'
-    uid: e76aded5-adc3-488b-bf5b-b74b2d6d6233
-  hostPath:
-    path: /tmp/scenario-strimzi-1799430995-11
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-strimzi
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T17:59:29Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:38Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-14
-  resourceVersion: '3930'
-  uid: 91c3ea92-a001-4156-a2e8-a4d9d7c2d44c
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: data-orders-extra-3
-    namespace: scenario-strimzi
-    resourceVersion: '3755'
-    uid: 95378d90-2d28-464f-875f-f71f82b03bee
-  hostPath:
-    path: /tmp/scenario-strimzi-1799430995-14
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-strimzi
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T18:24:36Z'
-  phase: Released
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T17:56:38Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-strimzi
-  name: scenario-strimzi-1799430995-22
-  resourceVersion: '1637'
-  uid: e595da16-50c6-4375-b8b2-aeac416ba237
+  name: scenario-strimzi-1799446145-13
+  resourceVersion: '740'
+  uid: 04e72359-8582-44b7-9d1d-c51c28787518
 spec:
   accessModes:
   - ReadWriteOnce
@@ -227,10 +139,10 @@ spec:
     kind: PersistentVolumeClaim
     name: data-orders-main-0
     namespace: scenario-strimzi
-    resourceVersion: '1623'
-    uid: ba1dbec6-f9ed-45ae-b4c1-8ab411dd9c08
+    resourceVersion: '724'
+    uid: 661e5394-c705-4eb7-ade2-1a2fc82a93cb
   hostPath:
-    path: /tmp/scenario-strimzi-1799430995-22
+    path: /tmp/scenario-strimzi-1799446145-13
     type: ''
   nodeAffinity:
     required:
@@ -244,8 +156,96 @@ spec:
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T17:59:29Z'
+  lastPhaseTransitionTime: '2027-01-08T22:09:28Z'
   phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T22:09:07Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-strimzi
+  name: scenario-strimzi-1799446145-7
+  resourceVersion: '747'
+  uid: 57c92620-9159-4b52-8de2-b729ab7dae86
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: data-orders-main-2
+    namespace: scenario-strimzi
+    resourceVersion: '725'
+    uid: 048f2543-a2ef-48bb-abe5-2cb561c3d648
+  hostPath:
+    path: /tmp/scenario-strimzi-1799446145-7
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-strimzi
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T22:09:28Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-08T22:09:07Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-strimzi
+  name: scenario-strimzi-1799446145-8
+  resourceVersion: '1788'
+  uid: c6e7b572-9ebb-4308-bf02-d04597a8e7d1
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: data-orders-extra-3
+    namespace: scenario-strimzi
+    resourceVersion: '1638'
+    uid: 8c558873-508c-40b9-8415-e25b275495cd
+  hostPath:
+    path: /tmp/scenario-strimzi-1799446145-8
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-strimzi
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-08T22:22:56Z'
+  phase: Released
 ---
 apiVersion: core.strimzi.io/v1
 kind: StrimziPodSet
@@ -253,7 +253,7 @@ metadata:
   annotations:
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/storage: '{"type":"persistent-claim","size":"1Gi","class":"scenario-strimzi","deleteClaim":true}'
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:38Z'
   generation: 3
   labels:
     app.kubernetes.io/instance: orders
@@ -273,9 +273,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: extra
-    uid: 80b887da-5ff6-4710-9ec2-a5a5abab0380
-  resourceVersion: '3923'
-  uid: 87fa4c29-59d4-4bda-aec2-b6a287411d71
+    uid: 45fc51de-b50c-4a49-95c7-31c77217aa69
+  resourceVersion: '1780'
+  uid: d8cf1c53-cae3-42d7-99b0-5a5f11b9eef9
 spec:
   pods: []
   selector:
@@ -296,7 +296,7 @@ metadata:
   annotations:
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/storage: '{"type":"persistent-claim","size":"1Gi","class":"scenario-strimzi","deleteClaim":true}'
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:38Z'
   generation: 2
   labels:
     app.kubernetes.io/instance: orders
@@ -316,24 +316,24 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '3671'
-  uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '1600'
+  uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
 spec:
   pods:
   - apiVersion: v1
     kind: Pod
     metadata:
       annotations:
-        restarted: '2027-01-08T18:20:13Z'
+        restarted: '2027-01-08T22:18:06Z'
         strimzi.io/clients-ca-cert-generation: '0'
         strimzi.io/cluster-ca-cert-generation: '0'
         strimzi.io/cluster-ca-key-generation: '0'
         strimzi.io/configuration-hash: 9065aaf0
         strimzi.io/kafka-version: 4.3.1
         strimzi.io/resource-revision: 97d170e1
-        strimzi.io/revision: bb35a75d
-        strimzi.io/server-cert-hash: 4d9283329b2c5bcf091f21576672316336ee040c
+        strimzi.io/revision: aaedf135
+        strimzi.io/server-cert-hash: 209cae50b1b7b69275b8d666ef9f2c2539856d9a
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -431,15 +431,15 @@ spec:
     kind: Pod
     metadata:
       annotations:
-        restarted: '2027-01-08T18:20:13Z'
+        restarted: '2027-01-08T22:18:06Z'
         strimzi.io/clients-ca-cert-generation: '0'
         strimzi.io/cluster-ca-cert-generation: '0'
         strimzi.io/cluster-ca-key-generation: '0'
         strimzi.io/configuration-hash: 6f182fea
         strimzi.io/kafka-version: 4.3.1
         strimzi.io/resource-revision: 97d170e1
-        strimzi.io/revision: 2a82a8a0
-        strimzi.io/server-cert-hash: 52c818ca3536ee47f5af5ebf7ce66bf1db56722f
+        strimzi.io/revision: cb44fc7b
+        strimzi.io/server-cert-hash: f2e84124e421d9a52653de65244b3ee06133acd4
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -537,15 +537,15 @@ spec:
     kind: Pod
     metadata:
       annotations:
-        restarted: '2027-01-08T18:20:13Z'
+        restarted: '2027-01-08T22:18:06Z'
         strimzi.io/clients-ca-cert-generation: '0'
         strimzi.io/cluster-ca-cert-generation: '0'
         strimzi.io/cluster-ca-key-generation: '0'
         strimzi.io/configuration-hash: adcb2573
         strimzi.io/kafka-version: 4.3.1
         strimzi.io/resource-revision: 97d170e1
-        strimzi.io/revision: db9badb9
-        strimzi.io/server-cert-hash: 18ff56c0bcaa047bd01e781d7aaa54a5b28ee7da
+        strimzi.io/revision: 685cf5d2
+        strimzi.io/server-cert-hash: fc13a5f2a64e6da9ae468ca8a6057a21741ed883
       labels:
         app.kubernetes.io/instance: orders
         app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -655,14 +655,14 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T17:56:40Z'
+  creationTimestamp: '2027-01-08T22:09:10Z'
   generation: 3
   labels:
     strimzi.io/cluster: orders
   name: extra
   namespace: scenario-strimzi
-  resourceVersion: '3896'
-  uid: 80b887da-5ff6-4710-9ec2-a5a5abab0380
+  resourceVersion: '1752'
+  uid: 45fc51de-b50c-4a49-95c7-31c77217aa69
 spec:
   replicas: 0
   roles:
@@ -673,7 +673,7 @@ spec:
     size: 1Gi
     type: persistent-claim
 status:
-  clusterId: JIzGM7TuT6WNI3a_d11INQ
+  clusterId: XYqgoCf8T-S9C7gkzxiXDQ
   conditions: []
   labelSelector: strimzi.io/cluster=orders,strimzi.io/name=orders-kafka,strimzi.io/kind=Kafka,strimzi.io/pool-name=extra
   nodeIds: []
@@ -686,14 +686,14 @@ apiVersion: kafka.strimzi.io/v1
 kind: KafkaNodePool
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T17:56:40Z'
+  creationTimestamp: '2027-01-08T22:09:10Z'
   generation: 1
   labels:
     strimzi.io/cluster: orders
   name: main
   namespace: scenario-strimzi
-  resourceVersion: '1643'
-  uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
+  resourceVersion: '748'
+  uid: 954c4496-815f-4354-9429-d1ef889ba526
 spec:
   replicas: 3
   roles:
@@ -705,7 +705,7 @@ spec:
     size: 1Gi
     type: persistent-claim
 status:
-  clusterId: JIzGM7TuT6WNI3a_d11INQ
+  clusterId: XYqgoCf8T-S9C7gkzxiXDQ
   conditions: []
   labelSelector: strimzi.io/cluster=orders,strimzi.io/name=orders-kafka,strimzi.io/kind=Kafka,strimzi.io/pool-name=main
   nodeIds:
@@ -722,12 +722,12 @@ apiVersion: kafka.strimzi.io/v1
 kind: Kafka
 metadata:
   annotations: {}
-  creationTimestamp: '2027-01-08T17:56:40Z'
+  creationTimestamp: '2027-01-08T22:09:10Z'
   generation: 3
   name: orders
   namespace: scenario-strimzi
-  resourceVersion: '3678'
-  uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
+  resourceVersion: '1605'
+  uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
 spec:
   kafka:
     config:
@@ -755,16 +755,16 @@ spec:
       pod:
         metadata:
           annotations:
-            restarted: '2027-01-08T18:20:13Z'
+            restarted: '2027-01-08T22:18:06Z'
 status:
-  clusterId: JIzGM7TuT6WNI3a_d11INQ
+  clusterId: XYqgoCf8T-S9C7gkzxiXDQ
   clusterSecurity:
     authentication:
       type: strimzi-mtls
     encryption:
       type: strimzi-tls
   conditions:
-  - lastTransitionTime: '2027-01-08T18:22:14.886750975Z'
+  - lastTransitionTime: '2027-01-08T22:20:37.588762317Z'
     status: 'True'
     type: Ready
   kafkaMetadataVersion: 4.3-IV0
@@ -786,12 +786,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T18:04:22Z'
+  creationTimestamp: '2027-01-08T22:13:10Z'
   generation: 1
   name: client
   namespace: scenario-strimzi
-  resourceVersion: '2060'
-  uid: 816045f5-48ea-41ab-a67b-36478aa8c23e
+  resourceVersion: '1059'
+  uid: 0b9c5766-3366-455c-8a31-77f17922641a
 spec:
   containers:
   - command:
@@ -799,7 +799,7 @@ spec:
     - /pods/kafka_client.py
     - write
     - orders-kafka-bootstrap:9092
-    - '943145500'
+    - '944638700'
     image: strimzi/kafka:1.2.0-kafka-4.3.1
     imagePullPolicy: IfNotPresent
     name: client
@@ -839,27 +839,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:23Z'
+    lastTransitionTime: '2027-01-08T22:13:12Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:22Z'
+    lastTransitionTime: '2027-01-08T22:13:10Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:23Z'
+    lastTransitionTime: '2027-01-08T22:13:12Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:23Z'
+    lastTransitionTime: '2027-01-08T22:13:12Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:04:22Z'
+    lastTransitionTime: '2027-01-08T22:13:10Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -875,31 +875,31 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:04:23Z'
+        startedAt: '2027-01-08T22:13:12Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.9
+  podIP: 10.244.0.8
   qosClass: Burstable
-  startTime: '2027-01-08T18:04:22Z'
+  startTime: '2027-01-08T22:13:10Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    restarted: '2027-01-08T18:20:13Z'
+    restarted: '2027-01-08T22:18:06Z'
     strimzi.io/clients-ca-cert-generation: '0'
     strimzi.io/cluster-ca-cert-generation: '0'
     strimzi.io/cluster-ca-key-generation: '0'
     strimzi.io/configuration-hash: 9065aaf0
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/resource-revision: 97d170e1
-    strimzi.io/revision: bb35a75d
-    strimzi.io/server-cert-hash: 4d9283329b2c5bcf091f21576672316336ee040c
-  creationTimestamp: '2027-01-08T18:21:37Z'
+    strimzi.io/revision: aaedf135
+    strimzi.io/server-cert-hash: 209cae50b1b7b69275b8d666ef9f2c2539856d9a
+  creationTimestamp: '2027-01-08T22:18:16Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -924,9 +924,9 @@ metadata:
     controller: true
     kind: StrimziPodSet
     name: orders-main
-    uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
-  resourceVersion: '3666'
-  uid: 6f2dc7c7-6584-4b7f-ac6d-66c258eeb807
+    uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
+  resourceVersion: '1429'
+  uid: c10df8b5-b4e1-40ee-806b-4e6979430136
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1031,27 +1031,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:39Z'
+    lastTransitionTime: '2027-01-08T22:18:18Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:37Z'
+    lastTransitionTime: '2027-01-08T22:18:16Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:22:11Z'
+    lastTransitionTime: '2027-01-08T22:18:50Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:22:11Z'
+    lastTransitionTime: '2027-01-08T22:18:50Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:37Z'
+    lastTransitionTime: '2027-01-08T22:18:16Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1065,7 +1065,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:21:38Z'
+        startedAt: '2027-01-08T22:18:17Z'
     volumeMounts:
     - mountPath: /var/lib/kafka/data
       name: data
@@ -1078,24 +1078,24 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.17
+  podIP: 10.244.0.10
   qosClass: BestEffort
-  startTime: '2027-01-08T18:21:37Z'
+  startTime: '2027-01-08T22:18:16Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    restarted: '2027-01-08T18:20:13Z'
+    restarted: '2027-01-08T22:18:06Z'
     strimzi.io/clients-ca-cert-generation: '0'
     strimzi.io/cluster-ca-cert-generation: '0'
     strimzi.io/cluster-ca-key-generation: '0'
     strimzi.io/configuration-hash: 6f182fea
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/resource-revision: 97d170e1
-    strimzi.io/revision: 2a82a8a0
-    strimzi.io/server-cert-hash: 52c818ca3536ee47f5af5ebf7ce66bf1db56722f
-  creationTimestamp: '2027-01-08T18:20:21Z'
+    strimzi.io/revision: cb44fc7b
+    strimzi.io/server-cert-hash: f2e84124e421d9a52653de65244b3ee06133acd4
+  creationTimestamp: '2027-01-08T22:19:47Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -1120,9 +1120,9 @@ metadata:
     controller: true
     kind: StrimziPodSet
     name: orders-main
-    uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
-  resourceVersion: '3486'
-  uid: 889e1e7f-56b3-43ff-8689-97dc8eab2639
+    uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
+  resourceVersion: '1595'
+  uid: c801e1c2-0ff6-400c-8f08-242976b53bbd
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1227,27 +1227,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:20:23Z'
+    lastTransitionTime: '2027-01-08T22:19:49Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:20:21Z'
+    lastTransitionTime: '2027-01-08T22:19:47Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:20:54Z'
+    lastTransitionTime: '2027-01-08T22:20:32Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:20:54Z'
+    lastTransitionTime: '2027-01-08T22:20:32Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:20:21Z'
+    lastTransitionTime: '2027-01-08T22:19:47Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1261,7 +1261,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:20:22Z'
+        startedAt: '2027-01-08T22:19:49Z'
     volumeMounts:
     - mountPath: /var/lib/kafka/data
       name: data
@@ -1274,24 +1274,24 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.15
+  podIP: 10.244.0.12
   qosClass: BestEffort
-  startTime: '2027-01-08T18:20:21Z'
+  startTime: '2027-01-08T22:19:47Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    restarted: '2027-01-08T18:20:13Z'
+    restarted: '2027-01-08T22:18:06Z'
     strimzi.io/clients-ca-cert-generation: '0'
     strimzi.io/cluster-ca-cert-generation: '0'
     strimzi.io/cluster-ca-key-generation: '0'
     strimzi.io/configuration-hash: adcb2573
     strimzi.io/kafka-version: 4.3.1
     strimzi.io/resource-revision: 97d170e1
-    strimzi.io/revision: db9badb9
-    strimzi.io/server-cert-hash: 18ff56c0bcaa047bd01e781d7aaa54a5b28ee7da
-  creationTimestamp: '2027-01-08T18:21:00Z'
+    strimzi.io/revision: 685cf5d2
+    strimzi.io/server-cert-hash: fc13a5f2a64e6da9ae468ca8a6057a21741ed883
+  creationTimestamp: '2027-01-08T22:18:56Z'
   generation: 1
   labels:
     app.kubernetes.io/instance: orders
@@ -1316,9 +1316,9 @@ metadata:
     controller: true
     kind: StrimziPodSet
     name: orders-main
-    uid: 8257c0fa-ffa7-4f6f-9846-15a3cb49adfb
-  resourceVersion: '3577'
-  uid: ae8234a2-764b-4923-8e40-de4a32f35fbb
+    uid: 940c9cfb-45de-4a41-af21-9f28fa3fe2f9
+  resourceVersion: '1509'
+  uid: 12144832-34a4-4732-b64a-d3a5a5a8320b
 spec:
   automountServiceAccountToken: false
   containers:
@@ -1423,27 +1423,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:02Z'
+    lastTransitionTime: '2027-01-08T22:18:58Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:00Z'
+    lastTransitionTime: '2027-01-08T22:18:56Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:33Z'
+    lastTransitionTime: '2027-01-08T22:19:39Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:33Z'
+    lastTransitionTime: '2027-01-08T22:19:39Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:21:00Z'
+    lastTransitionTime: '2027-01-08T22:18:56Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1457,7 +1457,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:21:01Z'
+        startedAt: '2027-01-08T22:18:57Z'
     volumeMounts:
     - mountPath: /var/lib/kafka/data
       name: data
@@ -1470,9 +1470,9 @@ status:
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.16
+  podIP: 10.244.0.11
   qosClass: BestEffort
-  startTime: '2027-01-08T18:21:00Z'
+  startTime: '2027-01-08T22:18:56Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
@@ -1481,7 +1481,7 @@ metadata:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
     strimzi.io/delete-claim: 'true'
-  creationTimestamp: '2027-01-08T17:59:29Z'
+  creationTimestamp: '2027-01-08T22:09:28Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1502,9 +1502,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1629'
-  uid: ba1dbec6-f9ed-45ae-b4c1-8ab411dd9c08
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '730'
+  uid: 661e5394-c705-4eb7-ade2-1a2fc82a93cb
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1513,7 +1513,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
-  volumeName: scenario-strimzi-1799430995-22
+  volumeName: scenario-strimzi-1799446145-13
 status:
   accessModes:
   - ReadWriteOnce
@@ -1528,7 +1528,7 @@ metadata:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
     strimzi.io/delete-claim: 'true'
-  creationTimestamp: '2027-01-08T17:59:29Z'
+  creationTimestamp: '2027-01-08T22:09:28Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1549,9 +1549,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1639'
-  uid: 09380a3c-0d8a-4c88-b0e6-6e0329b9423e
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '739'
+  uid: 27c08d58-8907-4d59-a685-14d8dbf081eb
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1560,7 +1560,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
-  volumeName: scenario-strimzi-1799430995-0
+  volumeName: scenario-strimzi-1799446145-0
 status:
   accessModes:
   - ReadWriteOnce
@@ -1575,7 +1575,7 @@ metadata:
     pv.kubernetes.io/bind-completed: 'yes'
     pv.kubernetes.io/bound-by-controller: 'yes'
     strimzi.io/delete-claim: 'true'
-  creationTimestamp: '2027-01-08T17:59:29Z'
+  creationTimestamp: '2027-01-08T22:09:28Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1596,9 +1596,9 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '1634'
-  uid: e76aded5-adc3-488b-bf5b-b74b2d6d6233
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '734'
+  uid: 048f2543-a2ef-48bb-abe5-2cb561c3d648
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1607,7 +1607,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-strimzi
   volumeMode: Filesystem
-  volumeName: scenario-strimzi-1799430995-11
+  volumeName: scenario-strimzi-1799446145-7
 status:
   accessModes:
   - ReadWriteOnce
@@ -1620,7 +1620,7 @@ kind: Service
 metadata:
   annotations:
     strimzi.io/discovery: "[ {\n  \"port\" : 9092,\n  \"tls\" : false,\n  \"protocol\" : \"kafka\",\n  \"auth\" : \"none\"\n} ]"
-  creationTimestamp: '2027-01-08T17:59:31Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1639,13 +1639,13 @@ metadata:
     controller: false
     kind: Kafka
     name: orders
-    uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
-  resourceVersion: '1651'
-  uid: 1b6a665c-66c7-4b94-af84-505f09d65c0f
+    uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
+  resourceVersion: '754'
+  uid: 6046ba78-0bc9-422c-bcad-5ca5eede08f3
 spec:
-  clusterIP: 10.96.0.17
+  clusterIP: 10.96.0.21
   clusterIPs:
-  - 10.96.0.17
+  - 10.96.0.21
   internalTrafficPolicy: Cluster
   ipFamilies:
   - IPv4
@@ -1672,7 +1672,7 @@ status:
 apiVersion: v1
 kind: Service
 metadata:
-  creationTimestamp: '2027-01-08T17:59:31Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1690,9 +1690,9 @@ metadata:
     controller: false
     kind: Kafka
     name: orders
-    uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
-  resourceVersion: '1650'
-  uid: a12a5269-203f-4e56-8c45-c2aecb088538
+    uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
+  resourceVersion: '752'
+  uid: e5babe68-42e7-422f-9b26-e8163c0b8925
 spec:
   clusterIP: None
   clusterIPs:
@@ -1731,7 +1731,7 @@ status:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:37Z'
   generation: 3
   labels:
     app.kubernetes.io/instance: orders
@@ -1750,9 +1750,9 @@ metadata:
     controller: false
     kind: Kafka
     name: orders
-    uid: e1a0445c-719d-4fd6-8918-2ccfc4a880ba
-  resourceVersion: '3922'
-  uid: 76128c64-7f82-4347-ac9d-2a67f0b8b576
+    uid: a3f3ddcf-8e8e-4851-ab65-e07604fe6dd4
+  resourceVersion: '1779'
+  uid: ccb186f8-e322-4492-901e-bb78552a2197
 spec:
   minAvailable: 2
   selector:
@@ -1762,7 +1762,7 @@ spec:
       strimzi.io/name: orders-kafka
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T18:24:29Z'
+  - lastTransitionTime: '2027-01-08T22:22:49Z'
     message: ''
     observedGeneration: 3
     reason: SufficientPods
@@ -1777,7 +1777,7 @@ status:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:36Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1797,14 +1797,14 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '2485'
-  uid: b985a87c-32ca-4746-a139-b99183da4c08
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '1272'
+  uid: 75c5facf-5919-4693-be61-c8fed71ec87b
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:36Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1824,14 +1824,14 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '2484'
-  uid: f2647d0f-721d-497e-9afe-0dcb20646def
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '1273'
+  uid: 9217db52-f6a8-457d-9359-d02f852d324b
 ---
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  creationTimestamp: '2027-01-08T17:59:34Z'
+  creationTimestamp: '2027-01-08T22:09:36Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1851,14 +1851,14 @@ metadata:
     controller: false
     kind: KafkaNodePool
     name: main
-    uid: d25b5836-3f44-4dc4-bd5d-3a83626ad549
-  resourceVersion: '2486'
-  uid: 9467a2f9-b1aa-42cd-b717-eb45095540e4
+    uid: 954c4496-815f-4354-9429-d1ef889ba526
+  resourceVersion: '1274'
+  uid: 0ddccb6a-df1c-49ea-a02f-03cc9806b39a
 ---
 apiVersion: v1
 kind: Endpoints
 metadata:
-  creationTimestamp: '2027-01-08T17:59:31Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1872,31 +1872,31 @@ metadata:
     strimzi.io/name: orders-kafka
   name: orders-kafka-bootstrap
   namespace: scenario-strimzi
-  resourceVersion: '3902'
-  uid: e97aa675-29e9-4c6a-a91a-ba992fc1d84d
+  resourceVersion: '1755'
+  uid: 65c6a22b-e612-4ade-b5bf-e41403a3ee9b
 subsets:
 - addresses:
-  - ip: 10.244.0.15
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-main-1
-      namespace: scenario-strimzi
-      uid: 889e1e7f-56b3-43ff-8689-97dc8eab2639
-  - ip: 10.244.0.16
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-main-2
-      namespace: scenario-strimzi
-      uid: ae8234a2-764b-4923-8e40-de4a32f35fbb
-  - ip: 10.244.0.17
+  - ip: 10.244.0.10
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-0
       namespace: scenario-strimzi
-      uid: 6f2dc7c7-6584-4b7f-ac6d-66c258eeb807
+      uid: c10df8b5-b4e1-40ee-806b-4e6979430136
+  - ip: 10.244.0.11
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-main-2
+      namespace: scenario-strimzi
+      uid: 12144832-34a4-4732-b64a-d3a5a5a8320b
+  - ip: 10.244.0.12
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-main-1
+      namespace: scenario-strimzi
+      uid: c801e1c2-0ff6-400c-8f08-242976b53bbd
   ports:
   - name: tcp-clients
     port: 9092
@@ -1909,8 +1909,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:24:32Z'
-  creationTimestamp: '2027-01-08T17:59:31Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T22:22:51Z'
+  creationTimestamp: '2027-01-08T22:09:31Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: strimzi-cluster-operator
@@ -1924,34 +1924,34 @@ metadata:
     strimzi.io/name: orders-kafka
   name: orders-kafka-brokers
   namespace: scenario-strimzi
-  resourceVersion: '3918'
-  uid: 3219c423-5072-4f41-a15d-d23468ee8727
+  resourceVersion: '1774'
+  uid: 1a8220e8-76c6-4aa2-9667-75c98f3fe62e
 subsets:
 - addresses:
-  - hostname: orders-main-1
-    ip: 10.244.0.15
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-main-1
-      namespace: scenario-strimzi
-      uid: 889e1e7f-56b3-43ff-8689-97dc8eab2639
-  - hostname: orders-main-2
-    ip: 10.244.0.16
-    nodeName: node-0
-    targetRef:
-      kind: Pod
-      name: orders-main-2
-      namespace: scenario-strimzi
-      uid: ae8234a2-764b-4923-8e40-de4a32f35fbb
   - hostname: orders-main-0
-    ip: 10.244.0.17
+    ip: 10.244.0.10
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-main-0
       namespace: scenario-strimzi
-      uid: 6f2dc7c7-6584-4b7f-ac6d-66c258eeb807
+      uid: c10df8b5-b4e1-40ee-806b-4e6979430136
+  - hostname: orders-main-2
+    ip: 10.244.0.11
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-main-2
+      namespace: scenario-strimzi
+      uid: 12144832-34a4-4732-b64a-d3a5a5a8320b
+  - hostname: orders-main-1
+    ip: 10.244.0.12
+    nodeName: node-0
+    targetRef:
+      kind: Pod
+      name: orders-main-1
+      namespace: scenario-strimzi
+      uid: c801e1c2-0ff6-400c-8f08-242976b53bbd
   ports:
   - name: tcp-kafkaagent
     port: 8443

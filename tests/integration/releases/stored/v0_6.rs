@@ -97,7 +97,7 @@ async fn status_shows_the_open_runs_and_the_stop_as_before() {
 }
 
 /// The recorded specs have every default, so a value that an edition or a default overwrites differs.
-/// What changes in a policy without an edition that left these fields out, as `docs/upgrading.md` says.
+/// What changes in a policy without an edition that left these fields out, as `CHANGELOG.md` says.
 const NEW_DEFAULTS: [&str; 4] = [
     r#"/spec/drains/judgeAs was "Chaos", and is missing"#,
     "/spec/drains/judgeAutoscalers was false, and is missing",

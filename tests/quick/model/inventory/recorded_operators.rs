@@ -81,3 +81,17 @@ fn terminating_member_after_a_finished_rollout_is_no_rollout() {
     let during_rollout = operation(&world.with("Pod", "orders-pxc-0", &outdated));
     assert!(during_rollout.as_str().unwrap().contains("2 of 3 pods"), "{during_rollout}");
 }
+
+#[test]
+fn kafka_keeps_its_name_when_a_second_pool_gets_members() {
+    for state in ["healthy", "scaled-up"] {
+        let world = World::load(&format!("tests/data/operators/strimzi/{state}.yaml"));
+        let report =
+            world.directory().run(&["databases", "--world=world.json", "--format=json"]).json();
+
+        let [database] = report["databases"].as_array().unwrap().as_slice() else {
+            panic!("{report}");
+        };
+        assert_eq!([&database["kind"], &database["name"]], ["Kafka", "orders"], "{state}");
+    }
+}
