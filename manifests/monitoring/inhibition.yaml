@@ -1,5 +1,5 @@
-# Example Alertmanager configuration. While an experiment runs on a database, other alerts in the database's
-# namespace are inhibited. firebreak's own alerts and other namespaces are not affected.
+# Example Alertmanager configuration. While an experiment runs on a database, warnings in the database's
+# namespace are inhibited. Critical alerts, firebreak's own alerts and other namespaces are not affected.
 route:
   receiver: on-call
   routes:
@@ -12,8 +12,9 @@ inhibit_rules:
       - alertname = "FirebreakFaultActive"
     target_matchers:
       - alertname !~ "Firebreak.+"
-      # Narrow this to the alerts that your experiments are expected to cause, such as alertname =~ "Percona.+|Postgres.+".
-      - severity =~ "warning|critical"
+      # A critical alert may be about another database, so it still pages. To mute those that your experiments
+      # are expected to cause, copy this rule, and name them in place of the severity.
+      - severity = "warning"
     equal:
       - namespace
 receivers:
