@@ -68,9 +68,19 @@ impl Inventory {
         let rest = claim.replace(pod.name.as_str(), "");
         let rest = rest.replace(group.name.as_str(), "");
         let mut others = group.members.iter().map(|id| self.pod(*id));
-        if has_auxiliary_part(&rest) {
+        let is_shared = others
+            .any(|other| other.name != pod.name && other.claims.iter().any(|own| own == claim));
+
+        // A word such as `config` may be a part of the application's name, and the data has to be somewhere.
+        let has_unlisted_claims = pod.assumed && self.has_claim_templates(pod.group);
+        let is_only_place = pod.claims.len() == 1
+            && !has_unlisted_claims
+            && !is_shared
+            && pod.unmounted_data.is_none();
+
+        if has_auxiliary_part(&rest) && !is_only_place {
             Likelihood::Auxiliary
-        } else if others.any(|it| it.name != pod.name && it.claims.iter().any(|it| it == claim)) {
+        } else if is_shared {
             Likelihood::SharedByMembers
         } else if rest != claim || rest.contains("data") || rest.ends_with("wal") {
             Likelihood::Named

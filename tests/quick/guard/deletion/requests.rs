@@ -365,3 +365,18 @@ fn scale_down_without_an_operator_may_not_delete_the_claim_of_the_primary() {
         }
     }
 }
+
+#[test]
+fn only_claim_holds_the_data_whatever_its_name() {
+    let labels = json!({"app.kubernetes.io/name": "postgresql"});
+    let template = json!({"metadata": {"labels": labels}});
+    let workload = in_shop("apps/v1", "Deployment", "db", &json!({"spec": {"template": template}}));
+
+    for claim in ["config-service-data", "wiki-config", "archive"] {
+        let mut world = World::shop([workload.clone()]);
+        world.add_member("db-1", claim, &labels, &workload);
+
+        assert_denied(&world.delete(CLAIM, claim), claim);
+        assert_denied(&world.delete("Namespace", "shop"), claim);
+    }
+}
