@@ -34,9 +34,7 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
     }
 
     let predecessor = of_pods(change, new).or_else(|| of_claims(change, new));
-    let Some((predecessor, layout)) =
-        predecessor.filter(|found| !is_cache(found.engine)).zip(DataLayout::of(new))
-    else {
+    let Some((predecessor, layout)) = predecessor.zip(DataLayout::of(new)) else {
         return Vec::new();
     };
 
@@ -47,6 +45,10 @@ pub(super) fn harms(change: &Change<'_>) -> Vec<Harm> {
             Harm::lost_volume("gives other claims to", engine)
                 .doubtful_if(predecessor.running == 0),
         ];
+    }
+
+    if is_cache(engine) {
+        return Vec::new();
     }
 
     let mut harms = Vec::from_iter(lost_quorum(&predecessor, new));

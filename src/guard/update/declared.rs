@@ -115,7 +115,17 @@ pub(crate) fn declared_harms(
 ) -> Vec<Harm> {
     let after = holdings(new, after);
     let mut harms = Vec::new();
-    for (unit, before) in holdings(old, before).iter().filter(|(_, holding)| holding.has_data()) {
+    for (unit, before) in &holdings(old, before) {
+        if !before.has_data() {
+            // A cache that has been given a claim may hold queues or streams.
+            if before.has_volume == Some(true)
+                && let Some(after) = after.get(unit)
+            {
+                harms.extend(of_volume(before, after));
+            }
+            continue;
+        }
+
         match after.get(unit) {
             Some(after) => {
                 harms.extend(of_data(before, after, old, new));
@@ -133,7 +143,7 @@ pub(crate) fn declared_harms(
     harms
 }
 
-fn of_data(before: &Holding, after: &Holding, old: &Object, new: &Object) -> Option<Harm> {
+fn of_volume(before: &Holding, after: &Holding) -> Option<Harm> {
     let engine = &before.engine;
     if after.has_volume == Some(false) {
         return Some(Harm::lost_volume("takes the volume from", engine));
@@ -144,7 +154,15 @@ fn of_data(before: &Holding, after: &Holding, old: &Object, new: &Object) -> Opt
     {
         return Some(Harm::lost_volume("gives other claims to", engine));
     }
+    None
+}
 
+fn of_data(before: &Holding, after: &Holding, old: &Object, new: &Object) -> Option<Harm> {
+    if let Some(harm) = of_volume(before, after) {
+        return Some(harm);
+    }
+
+    let engine = &before.engine;
     let charts = [before, after].map(Holding::engine_chart_version);
     let upgrade = Upgrade { engine, from: before.version, to: after.version, old, new, charts };
     upgrade.harm().or_else(|| of_chart(before, after))

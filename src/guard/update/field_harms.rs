@@ -29,10 +29,9 @@ pub(super) struct Subject<'a> {
 
 impl Subject<'_> {
     pub(super) fn harms(self, fields: &mut Fields<'_>) -> Vec<Harm> {
-        // A cache may start empty.
+        // firebreak has no rules for the versions of a cache.
         if is_cache(self.engine) {
             fields.replace(Meaning::Version, Meaning::Judged);
-            fields.replace(Meaning::Claim, Meaning::Judged);
         }
         let mut harms = self.of_claims(fields);
 

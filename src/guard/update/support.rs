@@ -8,7 +8,7 @@ use super::scale;
 use crate::base::advice::Advice;
 use crate::base::object::{Object, short_list};
 use crate::guard::policy::{Reason, describe_hazard, drain_command};
-use crate::model::assessment::{Assessment, CopyLoss, ephemeral_engine, is_cache};
+use crate::model::assessment::{Assessment, CopyLoss, ephemeral_engine};
 use crate::model::inventory::{
     Dependency, DependencyRole, Group, GroupId, Inventory, NodeId, Part, PodId, UnclaimedData,
 };
@@ -49,7 +49,7 @@ fn only_copy(group: &Group) -> Harm {
 
 fn of_disks(affected: Affected<'_>, node: NodeId, inventory: &Inventory) -> Option<Harm> {
     let database = affected.database;
-    if database.loss_with_disks_of(node) == Some(CopyLoss::Last) && !is_cache(database.engine()) {
+    if database.loss_with_disks_of(node) == Some(CopyLoss::Last) {
         return Some(only_copy(database.group));
     }
 

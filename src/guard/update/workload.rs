@@ -81,14 +81,14 @@ impl<'r, 'c> Rollout<'r, 'c> {
     }
 
     fn harms(&self, fields: &mut Fields<'_>) -> Vec<Harm> {
-        // A cache may start empty.
         let has_data = !is_cache(self.affected.database.engine());
         let mut harms = Vec::new();
 
-        if !has_data {
-            fields.replace(Meaning::Mount, Meaning::Judged);
-        } else if let Some(harm) = self.of_volume() {
+        // A cache that has been given a claim may hold queues or streams, so it must keep that too.
+        if let Some(harm) = self.of_volume() {
             harms.push(harm);
+            fields.replace(Meaning::Mount, Meaning::Judged);
+        } else if !has_data {
             fields.replace(Meaning::Mount, Meaning::Judged);
         } else {
             harms.extend(self.of_image());

@@ -287,3 +287,14 @@ fn controllers_and_other_workloads_are_not_judged() {
         &merged(image("nginx:2"), &json!({"spec": {"replicas": 0}})),
     ));
 }
+
+#[test]
+fn cache_with_a_claim_must_keep_it() {
+    for engine in ["redis", "valkey"] {
+        let world = stateful_set(engine, engine, 1);
+        let unmounted = merged(container(engine), &json!({"volumeMounts": []}));
+        let patch = pod_spec(&json!({"containers": [unmounted]}));
+
+        assert_denied(&world.update("StatefulSet", "db", &patch), "takes the volume from");
+    }
+}
