@@ -210,7 +210,7 @@ fn build_tasks(
         proposal
             .warn("spec.backup.tasks: using keep, because this release does not support retention");
     }
-    if !use_retention && ctx.defaults.spec.storage.delete_data == Some(false) {
+    if !use_retention && ctx.defaults.spec.storage.delete_data != Some(true) {
         proposal
             .warn("spec.backup.tasks: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }

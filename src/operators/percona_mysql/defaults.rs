@@ -137,7 +137,7 @@ fn build_schedule(
     storage: &str,
     proposal: &mut Proposal,
 ) -> Result<Value, BackupSkip> {
-    if ctx.defaults.spec.storage.delete_data == Some(false) {
+    if ctx.defaults.spec.storage.delete_data != Some(true) {
         proposal
             .warn("spec.backup.schedule: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }

@@ -336,7 +336,7 @@ fn build_schedule(
             "spec.backup.schedule: using keep, because this release does not support retention",
         );
     }
-    if !use_retention && ctx.defaults.spec.storage.delete_data == Some(false) {
+    if !use_retention && ctx.defaults.spec.storage.delete_data != Some(true) {
         proposal
             .warn("spec.backup.schedule: keep also deletes the backup data; this operator cannot honor storage.deleteData: false");
     }
