@@ -10,9 +10,10 @@ use crate::base::yaml;
 
 /// The paragraph of the top-level help that follows the description.
 const GUARDS: &str = "\
-firebreak guards three things:
+firebreak guards four things:
 * chaos: faults from Chaos Mesh, Litmus or a script
 * maintenance: deletions and evictions of pods
+* updates: changes that take a quorum, a volume or the backups
 * data: deletions of databases, their namespaces and their volumes";
 
 /// A heading of the top-level help, with its commands in display order.

@@ -30,10 +30,10 @@ fn story_fits_on_two_screens_and_ends_with_the_next_command() {
 }
 
 #[test]
-fn help_and_story_name_the_same_three_guards() {
+fn help_and_story_name_the_same_four_guards() {
     for argument in ["-h", "--help", "demo"] {
         let text = TempDir::with(&[]).run(&[argument]).out;
-        for phrase in ["taking down your databases", "three things", "maintenance"] {
+        for phrase in ["taking down your databases", "four things", "maintenance", "updates"] {
             assert!(text.contains(phrase), "no {phrase:?} in\n{text}");
         }
     }

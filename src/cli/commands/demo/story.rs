@@ -16,8 +16,8 @@ use crate::guard::deletion::confirmation::{CONFIRM, CONFIRMED_AT};
 use crate::guard::judge::Decision;
 
 const OPENING: &str = "\
-firebreak keeps your own tools from taking down your databases. It guards three things: chaos,
-maintenance and data.
+firebreak keeps your own tools from taking down your databases. It guards four things: chaos,
+maintenance, updates and data.
 
 A made-up shop has three databases: orders, accounts and catalog. firebreak's real webhook runs on
 this machine, and answers each request below over HTTPS.";
