@@ -1,13 +1,13 @@
 apiVersion: v1
 kind: Namespace
 metadata:
-  creationTimestamp: '2027-01-08T18:26:29Z'
+  creationTimestamp: '2027-01-09T02:03:05Z'
   labels:
     firebreak.dev/runs: enabled
     kubernetes.io/metadata.name: scenario-percona-mongodb
   name: scenario-percona-mongodb
-  resourceVersion: '4173'
-  uid: f07ba4ee-b92d-4ee1-bea1-f76c4a7f1c92
+  resourceVersion: '620'
+  uid: 02117ba7-ac1f-49a8-985a-b8a75a706088
 spec:
   finalizers:
   - kubernetes
@@ -20,7 +20,7 @@ metadata:
   annotations:
     node.alpha.kubernetes.io/ttl: '0'
     volumes.kubernetes.io/controller-managed-attach-detach: 'true'
-  creationTimestamp: '2027-01-08T17:35:52Z'
+  creationTimestamp: '2027-01-09T02:00:52Z'
   labels:
     beta.kubernetes.io/arch: amd64
     beta.kubernetes.io/os: linux
@@ -28,31 +28,31 @@ metadata:
     kubernetes.io/hostname: node-0
     kubernetes.io/os: linux
   name: node-0
-  resourceVersion: '6469'
-  uid: 82b95cc1-9360-4205-889a-85a0b48f411e
+  resourceVersion: '602'
+  uid: 7e031e4a-ee95-43ff-888f-b2fefccccdcb
 spec: {}
 status:
   conditions:
-  - lastHeartbeatTime: '2027-01-08T18:43:43Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-09T02:02:55Z'
+    lastTransitionTime: '2027-01-09T02:00:52Z'
     message: kubelet has sufficient memory available
     reason: KubeletHasSufficientMemory
     status: 'False'
     type: MemoryPressure
-  - lastHeartbeatTime: '2027-01-08T18:43:43Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-09T02:02:55Z'
+    lastTransitionTime: '2027-01-09T02:00:52Z'
     message: kubelet has no disk pressure
     reason: KubeletHasNoDiskPressure
     status: 'False'
     type: DiskPressure
-  - lastHeartbeatTime: '2027-01-08T18:43:43Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-09T02:02:55Z'
+    lastTransitionTime: '2027-01-09T02:00:52Z'
     message: kubelet has sufficient PID available
     reason: KubeletHasSufficientPID
     status: 'False'
     type: PIDPressure
-  - lastHeartbeatTime: '2027-01-08T18:43:43Z'
-    lastTransitionTime: '2027-01-08T17:35:52Z'
+  - lastHeartbeatTime: '2027-01-09T02:02:55Z'
+    lastTransitionTime: '2027-01-09T02:00:53Z'
     message: kubelet is posting ready status
     reason: KubeletReady
     status: 'True'
@@ -61,12 +61,12 @@ status:
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:
-  creationTimestamp: '2027-01-08T18:26:31Z'
+  creationTimestamp: '2027-01-09T02:03:07Z'
   labels:
     scenario: scenario-percona-mongodb
   name: scenario-percona-mongodb
-  resourceVersion: '4181'
-  uid: 19fd8dd0-c232-4bd3-9256-958f87bb2b7c
+  resourceVersion: '626'
+  uid: 4f40cc3c-a861-4eff-82eb-0280936bfd7e
 provisioner: kubernetes.io/no-provisioner
 reclaimPolicy: Delete
 volumeBindingMode: Immediate
@@ -77,58 +77,14 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:33Z'
+  creationTimestamp: '2027-01-09T02:03:09Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-10
-  resourceVersion: '6394'
-  uid: a808543d-71b6-40bf-8968-4323c5b12ee8
-spec:
-  accessModes:
-  - ReadWriteOnce
-  capacity:
-    storage: 1Gi
-  claimRef:
-    apiVersion: v1
-    kind: PersistentVolumeClaim
-    name: mongod-data-orders-rs0-2
-    namespace: scenario-percona-mongodb
-    resourceVersion: '6392'
-    uid: 58f61eb5-ca9e-48a5-8c8a-c8c5535130fe
-  hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-10
-    type: ''
-  nodeAffinity:
-    required:
-      nodeSelectorTerms:
-      - matchExpressions:
-        - key: kubernetes.io/hostname
-          operator: In
-          values:
-          - node-0
-  persistentVolumeReclaimPolicy: Retain
-  storageClassName: scenario-percona-mongodb
-  volumeMode: Filesystem
-status:
-  lastPhaseTransitionTime: '2027-01-08T18:43:25Z'
-  phase: Bound
----
-apiVersion: v1
-kind: PersistentVolume
-metadata:
-  annotations:
-    firebreak.dev/first-reclaim-policy: Delete
-    pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:33Z'
-  finalizers:
-  - kubernetes.io/pv-protection
-  labels:
-    scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-13
-  resourceVersion: '6377'
-  uid: d3b77297-6b4e-4943-a20a-8f04a50b857c
+  name: scenario-percona-mongodb-1799460188-12
+  resourceVersion: '1562'
+  uid: 88394d85-3401-4010-8d98-0c6ff8c93f74
 spec:
   accessModes:
   - ReadWriteOnce
@@ -139,10 +95,10 @@ spec:
     kind: PersistentVolumeClaim
     name: mongod-data-orders-rs0-0
     namespace: scenario-percona-mongodb
-    resourceVersion: '6375'
-    uid: 5f682766-4a7d-4ba9-8b60-63869738bf4a
+    resourceVersion: '1560'
+    uid: a7bb93c5-a1e0-4a77-84d5-9c7f44c2cd9a
   hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-13
+    path: /tmp/scenario-percona-mongodb-1799460188-12
     type: ''
   nodeAffinity:
     required:
@@ -156,7 +112,7 @@ spec:
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T18:43:23Z'
+  lastPhaseTransitionTime: '2027-01-09T02:07:08Z'
   phase: Bound
 ---
 apiVersion: v1
@@ -165,14 +121,58 @@ metadata:
   annotations:
     firebreak.dev/first-reclaim-policy: Delete
     pv.kubernetes.io/bound-by-controller: 'yes'
-  creationTimestamp: '2027-01-08T18:26:34Z'
+  creationTimestamp: '2027-01-09T02:03:09Z'
   finalizers:
   - kubernetes.io/pv-protection
   labels:
     scenario: scenario-percona-mongodb
-  name: scenario-percona-mongodb-1799432792-16
-  resourceVersion: '6386'
-  uid: ea583b65-6a40-42cd-9da8-059199e28aa2
+  name: scenario-percona-mongodb-1799460188-13
+  resourceVersion: '1580'
+  uid: 66ed3523-767a-4e2c-9006-9186bb13f449
+spec:
+  accessModes:
+  - ReadWriteOnce
+  capacity:
+    storage: 1Gi
+  claimRef:
+    apiVersion: v1
+    kind: PersistentVolumeClaim
+    name: mongod-data-orders-rs0-2
+    namespace: scenario-percona-mongodb
+    resourceVersion: '1578'
+    uid: 109ff1f9-cbca-4823-bd0d-4ae75d0934c1
+  hostPath:
+    path: /tmp/scenario-percona-mongodb-1799460188-13
+    type: ''
+  nodeAffinity:
+    required:
+      nodeSelectorTerms:
+      - matchExpressions:
+        - key: kubernetes.io/hostname
+          operator: In
+          values:
+          - node-0
+  persistentVolumeReclaimPolicy: Retain
+  storageClassName: scenario-percona-mongodb
+  volumeMode: Filesystem
+status:
+  lastPhaseTransitionTime: '2027-01-09T02:07:10Z'
+  phase: Bound
+---
+apiVersion: v1
+kind: PersistentVolume
+metadata:
+  annotations:
+    firebreak.dev/first-reclaim-policy: Delete
+    pv.kubernetes.io/bound-by-controller: 'yes'
+  creationTimestamp: '2027-01-09T02:03:08Z'
+  finalizers:
+  - kubernetes.io/pv-protection
+  labels:
+    scenario: scenario-percona-mongodb
+  name: scenario-percona-mongodb-1799460188-2
+  resourceVersion: '1571'
+  uid: 852dee5c-f344-4665-86cb-2c48c87dd0a9
 spec:
   accessModes:
   - ReadWriteOnce
@@ -183,10 +183,10 @@ spec:
     kind: PersistentVolumeClaim
     name: mongod-data-orders-rs0-1
     namespace: scenario-percona-mongodb
-    resourceVersion: '6384'
-    uid: cc7085f3-b906-4052-8992-0c1841930ecc
+    resourceVersion: '1569'
+    uid: 2e12cfb7-1b40-43c9-8e8d-cf2cb1c9e8c1
   hostPath:
-    path: /tmp/scenario-percona-mongodb-1799432792-16
+    path: /tmp/scenario-percona-mongodb-1799460188-2
     type: ''
   nodeAffinity:
     required:
@@ -200,72 +200,22 @@ spec:
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
 status:
-  lastPhaseTransitionTime: '2027-01-08T18:43:24Z'
+  lastPhaseTransitionTime: '2027-01-09T02:07:09Z'
   phase: Bound
----
-apiVersion: psmdb.percona.com/v1
-kind: PerconaServerMongoDBBackup
-metadata:
-  creationTimestamp: '2027-01-08T18:40:00Z'
-  finalizers:
-  - internal.percona.com/release-lock
-  generateName: cron-orders-20270108184000-
-  generation: 1
-  labels:
-    app.kubernetes.io/instance: orders
-    app.kubernetes.io/managed-by: percona-server-mongodb-operator
-    app.kubernetes.io/name: percona-server-mongodb
-    app.kubernetes.io/part-of: percona-server-mongodb
-    percona.com/backup-ancestor: daily
-    percona.com/backup-type: cron
-    percona.com/cluster: orders
-  name: cron-orders-20270108184000-pwkks
-  namespace: scenario-percona-mongodb
-  resourceVersion: '5964'
-  uid: 94f015c4-6bc9-4494-ab74-102b3b463b20
-spec:
-  clusterName: orders
-  compressionType: gzip
-  startingDeadlineSeconds: 120
-  storageName: store
-  type: logical
-status:
-  completed: '2027-01-08T18:40:10Z'
-  destination: s3://backups/scenario-percona-mongodb/orders/20270108-a9ae0d3d/2027-01-08T18:40:00Z
-  lastTransition: '2027-01-08T18:40:10Z'
-  lastWriteAt: '2027-01-08T18:40:08Z'
-  pbmName: '2027-01-08T18:40:00Z'
-  pbmPod: orders-rs0-0.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
-  pbmPods:
-    rs0: orders-rs0-0.orders-rs0.scenario-percona-mongodb.svc.cluster.local:27017
-  replsetNames:
-  - rs0
-  s3:
-    bucket: backups
-    credentialsSecret: backup-credentials
-    endpointUrl: http://s3.s3.svc.cluster.local:8333
-    prefix: scenario-percona-mongodb/orders/20270108-a9ae0d3d
-    region: us-east-1
-    serverSideEncryption: {}
-  size: 69.38KB
-  start: '2027-01-08T18:40:01Z'
-  state: ready
-  storageName: store
-  type: logical
 ---
 apiVersion: psmdb.percona.com/v1
 kind: PerconaServerMongoDB
 metadata:
   annotations:
-    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-percona-mongodb","spec":{"backup":{"enabled":true,"image":"percona/percona-backup-mongodb:2.15.0","storages":{"store":{"s3":{"bucket":"backups","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","prefix":"scenario-percona-mongodb/orders/20270108-9d0bfe11","region":"us-east-1"},"type":"s3"}},"tasks":[{"enabled":true,"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 6 * * *","storageName":"store"}]}},"stamp":"20270108-9d0bfe11"}'
-  creationTimestamp: '2027-01-08T18:43:26Z'
+    firebreak.dev/backup-injected: '{"added":["/spec/backup"],"generation":1,"policy":"scenario-percona-mongodb","spec":{"backup":{"enabled":true,"image":"percona/percona-backup-mongodb:2.15.0","storages":{"store":{"s3":{"bucket":"backups","credentialsSecret":"backup-credentials","endpointUrl":"http://s3.s3.svc.cluster.local:8333","prefix":"scenario-percona-mongodb/orders/20270109-969929a0","region":"us-east-1"},"type":"s3"}},"tasks":[{"enabled":true,"name":"daily","retention":{"count":7,"deleteFromStorage":false,"type":"count"},"schedule":"0 14 * * *","storageName":"store"}]}},"stamp":"20270109-969929a0"}'
+  creationTimestamp: '2027-01-09T02:07:13Z'
   finalizers:
   - percona.com/delete-psmdb-pvc
   generation: 1
   name: orders
   namespace: scenario-percona-mongodb
-  resourceVersion: '6895'
-  uid: f236fb4b-bf18-46fd-8693-640c07627347
+  resourceVersion: '1765'
+  uid: 22c772c0-2e43-4e73-bbd5-940348531766
 spec:
   backup:
     enabled: true
@@ -277,7 +227,7 @@ spec:
           bucket: backups
           credentialsSecret: backup-credentials
           endpointUrl: http://s3.s3.svc.cluster.local:8333
-          prefix: scenario-percona-mongodb/orders/20270108-9d0bfe11
+          prefix: scenario-percona-mongodb/orders/20270109-969929a0
           region: us-east-1
         type: s3
     tasks:
@@ -287,7 +237,7 @@ spec:
         count: 7
         deleteFromStorage: false
         type: count
-      schedule: 0 6 * * *
+      schedule: 0 14 * * *
       storageName: store
   crVersion: 1.23.0
   image: percona/percona-server-mongodb:8.0.23
@@ -313,29 +263,24 @@ spec:
   upgradeOptions:
     apply: disabled
 status:
-  backupConfigHash: 25efb25e2bfa34596c9404c8df47d2f24b6dc68a5d54dc8580c1cfeb89b6d27b
+  backupConfigHash: bb39583eaf893f4e854efb97e327f165b1a676a45b900f3dce978f8d9c481d7b
   backupImage: percona/percona-backup-mongodb:2.15.0
   backupVersion: 2.15.0
   conditions:
-  - lastTransitionTime: '2027-01-08T18:43:26Z'
+  - lastTransitionTime: '2027-01-09T02:07:13Z'
     status: 'False'
     type: sharding
-  - lastTransitionTime: '2027-01-08T18:43:27Z'
+  - lastTransitionTime: '2027-01-09T02:07:14Z'
     status: 'True'
     type: TLSSecretsReady
-  - lastTransitionTime: '2027-01-08T18:43:28Z'
+  - lastTransitionTime: '2027-01-09T02:07:14Z'
     status: 'True'
     type: initializing
-  - lastTransitionTime: '2027-01-08T18:43:43Z'
-    message: pod orders-rs0-0 is in CrashLoopBackOff state
-    reason: ErrorReconcile
-    status: 'True'
-    type: error
-  - lastTransitionTime: '2027-01-08T18:46:32Z'
+  - lastTransitionTime: '2027-01-09T02:07:52Z'
     reason: PBMConfigurationIsUpToDate
     status: 'True'
     type: PBMReady
-  - lastTransitionTime: '2027-01-08T18:46:50Z'
+  - lastTransitionTime: '2027-01-09T02:08:03Z'
     status: 'True'
     type: ready
   host: orders-rs0.scenario-percona-mongodb.svc.cluster.local
@@ -369,8 +314,8 @@ apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sImFubm90YXRpb25zIjp7InBlcmNvbmEuY29tL3NzbC1oYXNoIjoiMTE2Njg3MTg5NDlhMjJiNjU3YzgxMDc0MmNlMzBjMWMiLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6ImQzZjY1NTI3NmMxODRiMzM4NDI1NWU1YjRiNmU5OTQ2In19LCJzcGVjIjp7InZvbHVtZXMiOlt7Im5hbWUiOiJiaW4iLCJlbXB0eURpciI6e319LHsibmFtZSI6Im1vbmdvc2giLCJlbXB0eURpciI6e319LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5Iiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtbW9uZ29kYi1lbmNyeXB0aW9uLWtleSIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyJ9fV0sImluaXRDb250YWluZXJzIjpbeyJuYW1lIjoibW9uZ28taW5pdCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiLW9wZXJhdG9yOjEuMjMuMCIsImNvbW1hbmQiOlsiL2luaXQtZW50cnlwb2ludC5zaCJdLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJiaW4iLCJtb3VudFBhdGgiOiIvb3B0L3BlcmNvbmEifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6Im1vbmdvZCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiOjguMC4yMyIsImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL3BzLWVudHJ5LnNoIl0sImFyZ3MiOlsiLS1iaW5kX2lwX2FsbCIsIi0tYXV0aCIsIi0tZGJwYXRoPS9kYXRhL2RiIiwiLS1wb3J0PTI3MDE3IiwiLS1yZXBsU2V0PXJzMCIsIi0tc3RvcmFnZUVuZ2luZT13aXJlZFRpZ2VyIiwiLS1yZWxheFBlcm1DaGVja3MiLCItLXNzbEFsbG93SW52YWxpZENlcnRpZmljYXRlcyIsIi0tY2x1c3RlckF1dGhNb2RlPXg1MDkiLCItLXRsc01vZGU9cHJlZmVyVExTIiwiLS1lbmFibGVFbmNyeXB0aW9uIiwiLS1lbmNyeXB0aW9uS2V5RmlsZT0vZXRjL21vbmdvZGItZW5jcnlwdGlvbi9lbmNyeXB0aW9uLWtleSIsIi0td2lyZWRUaWdlckluZGV4UHJlZml4Q29tcHJlc3Npb249dHJ1ZSIsIi0tcXVpZXQiXSwid29ya2luZ0RpciI6Ii9kYXRhL2RiIiwicG9ydHMiOlt7Im5hbWUiOiJtb25nb2RiIiwiY29udGFpbmVyUG9ydCI6MjcwMTd9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMtdXNlcnMiLCJvcHRpb25hbCI6ZmFsc2V9fV0sImVudiI6W3sibmFtZSI6IlNFUlZJQ0VfTkFNRSIsInZhbHVlIjoib3JkZXJzIn0seyJuYW1lIjoiTkFNRVNQQUNFIiwidmFsdWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSx7Im5hbWUiOiJNT05HT0RCX1BPUlQiLCJ2YWx1ZSI6IjI3MDE3In0seyJuYW1lIjoiTU9OR09EQl9SRVBMU0VUIiwidmFsdWUiOiJyczAifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifSx7Im5hbWUiOiJzc2wiLCJyZWFkT25seSI6dHJ1ZSwibW91bnRQYXRoIjoiL2V0Yy9tb25nb2RiLXNzbCJ9LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsLWludGVybmFsIn0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn0seyJuYW1lIjoibW9uZ29zaCIsIm1vdW50UGF0aCI6Ii8ubW9uZ29kYiJ9LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5IiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1lbmNyeXB0aW9uIn0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL3VzZXJzLXNlY3JldCJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL21vbmdvZGItaGVhbHRoY2hlY2siLCJrOHMiLCJsaXZlbmVzcyIsIi0tc3NsIiwiLS1zc2xJbnNlY3VyZSIsIi0tc3NsQ0FGaWxlIiwiL2V0Yy9tb25nb2RiLXNzbC9jYS5jcnQiLCItLXNzbFBFTUtleUZpbGUiLCIvdG1wL3Rscy5wZW0iLCItLXN0YXJ0dXBEZWxheVNlY29uZHMiLCI3MjAwIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjo2MCwidGltZW91dFNlY29uZHMiOjEwLCJwZXJpb2RTZWNvbmRzIjozMCwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvbW9uZ29kYi1oZWFsdGhjaGVjayIsIms4cyIsInJlYWRpbmVzcyIsIi0tY29tcG9uZW50IiwibW9uZ29kIiwiLS1zc2wiLCItLXNzbEluc2VjdXJlIiwiLS1zc2xDQUZpbGUiLCIvZXRjL21vbmdvZGItc3NsL2NhLmNydCIsIi0tc3NsUEVNS2V5RmlsZSIsIi90bXAvdGxzLnBlbSJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6MTAsInRpbWVvdXRTZWNvbmRzIjoxMCwicGVyaW9kU2Vjb25kcyI6MTAsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQiLCJzZWN1cml0eUNvbnRleHQiOnsicnVuQXNVc2VyIjoxMDAxLCJydW5Bc05vblJvb3QiOnRydWV9fSx7Im5hbWUiOiJiYWNrdXAtYWdlbnQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1iYWNrdXAtbW9uZ29kYjoyLjE1LjAiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wYm0tZW50cnkuc2giXSwiYXJncyI6WyJwYm0tYWdlbnQtZW50cnlwb2ludCJdLCJlbnYiOlt7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1VTRVJfRVNDQVBFRCIsIm9wdGlvbmFsIjpmYWxzZX19fSx7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1BBU1NXT1JEX0VTQ0FQRUQiLCJvcHRpb25hbCI6ZmFsc2V9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfUkVQTFNFVCIsInZhbHVlIjoicnMwIn0seyJuYW1lIjoiUEJNX01PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJQQk1fQUdFTlRfU0lERUNBUiIsInZhbHVlIjoidHJ1ZSJ9LHsibmFtZSI6IlBCTV9BR0VOVF9TSURFQ0FSX1NMRUVQIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUE9EX05BTUUiLCJ2YWx1ZUZyb20iOnsiZmllbGRSZWYiOnsiZmllbGRQYXRoIjoibWV0YWRhdGEubmFtZSJ9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfVVJJIiwidmFsdWUiOiJtb25nb2RiOi8vJChQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSk6JChQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRClAbG9jYWxob3N0OiQoUEJNX01PTkdPREJfUE9SVCkvP3Rscz10cnVlXHUwMDI2dGxzQ2VydGlmaWNhdGVLZXlGaWxlPS90bXAvdGxzLnBlbVx1MDAyNnRsc0NBRmlsZT0vZXRjL21vbmdvZGItc3NsL2NhLmNydFx1MDAyNnRsc0luc2VjdXJlPXRydWUifSx7Im5hbWUiOiJQQk1fQUdFTlRfVExTX0VOQUJMRUQiLCJ2YWx1ZSI6InRydWUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoiYmluIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCIsInNlY3VyaXR5Q29udGV4dCI6eyJydW5Bc1VzZXIiOjEwMDEsInJ1bkFzTm9uUm9vdCI6dHJ1ZX19XSwicmVzdGFydFBvbGljeSI6IkFsd2F5cyIsInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjo2MCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCIsInNlY3VyaXR5Q29udGV4dCI6eyJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sia2luZCI6IlBlcnNpc3RlbnRWb2x1bWVDbGFpbSIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7Im5hbWUiOiJtb25nb2QtZGF0YSIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LCJzcGVjIjp7ImFjY2Vzc01vZGVzIjpbIlJlYWRXcml0ZU9uY2UiXSwicmVzb3VyY2VzIjp7InJlcXVlc3RzIjp7InN0b3JhZ2UiOiIxR2kifX0sInN0b3JhZ2VDbGFzc05hbWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSwic3RhdHVzIjp7fX1dLCJzZXJ2aWNlTmFtZSI6Im9yZGVycy1yczAiLCJ1cGRhdGVTdHJhdGVneSI6eyJ0eXBlIjoiT25EZWxldGUifX0=
-  creationTimestamp: '2027-01-08T18:43:27Z'
+    percona.com/last-config-hash: eyJyZXBsaWNhcyI6Mywic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJ0ZW1wbGF0ZSI6eyJtZXRhZGF0YSI6eyJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sImFubm90YXRpb25zIjp7InBlcmNvbmEuY29tL3NzbC1oYXNoIjoiYTQzYmFlZTJlMjJlYzY3MTNkZTRiZjYxNzM2NDNkMTIiLCJwZXJjb25hLmNvbS9zc2wtaW50ZXJuYWwtaGFzaCI6IjBiNDJjMzczMWY4YmY2MmVhZDU5M2FjY2U2ZDMxOTg0In19LCJzcGVjIjp7InZvbHVtZXMiOlt7Im5hbWUiOiJiaW4iLCJlbXB0eURpciI6e319LHsibmFtZSI6Im1vbmdvc2giLCJlbXB0eURpciI6e319LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5Iiwic2VjcmV0Ijp7InNlY3JldE5hbWUiOiJvcmRlcnMtbW9uZ29kYi1lbmNyeXB0aW9uLWtleSIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjpmYWxzZX19LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInNlY3JldCI6eyJzZWNyZXROYW1lIjoib3JkZXJzLXNzbC1pbnRlcm5hbCIsImRlZmF1bHRNb2RlIjoyODgsIm9wdGlvbmFsIjp0cnVlfX0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJzZWNyZXQiOnsic2VjcmV0TmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyJ9fV0sImluaXRDb250YWluZXJzIjpbeyJuYW1lIjoibW9uZ28taW5pdCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiLW9wZXJhdG9yOjEuMjMuMCIsImNvbW1hbmQiOlsiL2luaXQtZW50cnlwb2ludC5zaCJdLCJyZXNvdXJjZXMiOnt9LCJ2b2x1bWVNb3VudHMiOlt7Im5hbWUiOiJiaW4iLCJtb3VudFBhdGgiOiIvb3B0L3BlcmNvbmEifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCJ9XSwiY29udGFpbmVycyI6W3sibmFtZSI6Im1vbmdvZCIsImltYWdlIjoicGVyY29uYS9wZXJjb25hLXNlcnZlci1tb25nb2RiOjguMC4yMyIsImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL3BzLWVudHJ5LnNoIl0sImFyZ3MiOlsiLS1iaW5kX2lwX2FsbCIsIi0tYXV0aCIsIi0tZGJwYXRoPS9kYXRhL2RiIiwiLS1wb3J0PTI3MDE3IiwiLS1yZXBsU2V0PXJzMCIsIi0tc3RvcmFnZUVuZ2luZT13aXJlZFRpZ2VyIiwiLS1yZWxheFBlcm1DaGVja3MiLCItLXNzbEFsbG93SW52YWxpZENlcnRpZmljYXRlcyIsIi0tY2x1c3RlckF1dGhNb2RlPXg1MDkiLCItLXRsc01vZGU9cHJlZmVyVExTIiwiLS1lbmFibGVFbmNyeXB0aW9uIiwiLS1lbmNyeXB0aW9uS2V5RmlsZT0vZXRjL21vbmdvZGItZW5jcnlwdGlvbi9lbmNyeXB0aW9uLWtleSIsIi0td2lyZWRUaWdlckluZGV4UHJlZml4Q29tcHJlc3Npb249dHJ1ZSIsIi0tcXVpZXQiXSwid29ya2luZ0RpciI6Ii9kYXRhL2RiIiwicG9ydHMiOlt7Im5hbWUiOiJtb25nb2RiIiwiY29udGFpbmVyUG9ydCI6MjcwMTd9XSwiZW52RnJvbSI6W3sic2VjcmV0UmVmIjp7Im5hbWUiOiJpbnRlcm5hbC1vcmRlcnMtdXNlcnMiLCJvcHRpb25hbCI6ZmFsc2V9fV0sImVudiI6W3sibmFtZSI6IlNFUlZJQ0VfTkFNRSIsInZhbHVlIjoib3JkZXJzIn0seyJuYW1lIjoiTkFNRVNQQUNFIiwidmFsdWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSx7Im5hbWUiOiJNT05HT0RCX1BPUlQiLCJ2YWx1ZSI6IjI3MDE3In0seyJuYW1lIjoiTU9OR09EQl9SRVBMU0VUIiwidmFsdWUiOiJyczAifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifSx7Im5hbWUiOiJzc2wiLCJyZWFkT25seSI6dHJ1ZSwibW91bnRQYXRoIjoiL2V0Yy9tb25nb2RiLXNzbCJ9LHsibmFtZSI6InNzbC1pbnRlcm5hbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsLWludGVybmFsIn0seyJuYW1lIjoiYmluIiwibW91bnRQYXRoIjoiL29wdC9wZXJjb25hIn0seyJuYW1lIjoibW9uZ29zaCIsIm1vdW50UGF0aCI6Ii8ubW9uZ29kYiJ9LHsibmFtZSI6Im9yZGVycy1tb25nb2RiLWVuY3J5cHRpb24ta2V5IiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9ldGMvbW9uZ29kYi1lbmNyeXB0aW9uIn0seyJuYW1lIjoidXNlcnMtc2VjcmV0LWZpbGUiLCJtb3VudFBhdGgiOiIvZXRjL3VzZXJzLXNlY3JldCJ9XSwibGl2ZW5lc3NQcm9iZSI6eyJleGVjIjp7ImNvbW1hbmQiOlsiL29wdC9wZXJjb25hL21vbmdvZGItaGVhbHRoY2hlY2siLCJrOHMiLCJsaXZlbmVzcyIsIi0tc3NsIiwiLS1zc2xJbnNlY3VyZSIsIi0tc3NsQ0FGaWxlIiwiL2V0Yy9tb25nb2RiLXNzbC9jYS5jcnQiLCItLXNzbFBFTUtleUZpbGUiLCIvdG1wL3Rscy5wZW0iLCItLXN0YXJ0dXBEZWxheVNlY29uZHMiLCI3MjAwIl19LCJpbml0aWFsRGVsYXlTZWNvbmRzIjo2MCwidGltZW91dFNlY29uZHMiOjEwLCJwZXJpb2RTZWNvbmRzIjozMCwiZmFpbHVyZVRocmVzaG9sZCI6NH0sInJlYWRpbmVzc1Byb2JlIjp7ImV4ZWMiOnsiY29tbWFuZCI6WyIvb3B0L3BlcmNvbmEvbW9uZ29kYi1oZWFsdGhjaGVjayIsIms4cyIsInJlYWRpbmVzcyIsIi0tY29tcG9uZW50IiwibW9uZ29kIiwiLS1zc2wiLCItLXNzbEluc2VjdXJlIiwiLS1zc2xDQUZpbGUiLCIvZXRjL21vbmdvZGItc3NsL2NhLmNydCIsIi0tc3NsUEVNS2V5RmlsZSIsIi90bXAvdGxzLnBlbSJdfSwiaW5pdGlhbERlbGF5U2Vjb25kcyI6MTAsInRpbWVvdXRTZWNvbmRzIjoxMCwicGVyaW9kU2Vjb25kcyI6MTAsInN1Y2Nlc3NUaHJlc2hvbGQiOjEsImZhaWx1cmVUaHJlc2hvbGQiOjN9LCJpbWFnZVB1bGxQb2xpY3kiOiJJZk5vdFByZXNlbnQiLCJzZWN1cml0eUNvbnRleHQiOnsicnVuQXNVc2VyIjoxMDAxLCJydW5Bc05vblJvb3QiOnRydWV9fSx7Im5hbWUiOiJiYWNrdXAtYWdlbnQiLCJpbWFnZSI6InBlcmNvbmEvcGVyY29uYS1iYWNrdXAtbW9uZ29kYjoyLjE1LjAiLCJjb21tYW5kIjpbIi9vcHQvcGVyY29uYS9wYm0tZW50cnkuc2giXSwiYXJncyI6WyJwYm0tYWdlbnQtZW50cnlwb2ludCJdLCJlbnYiOlt7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1VTRVJfRVNDQVBFRCIsIm9wdGlvbmFsIjpmYWxzZX19fSx7Im5hbWUiOiJQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRCIsInZhbHVlRnJvbSI6eyJzZWNyZXRLZXlSZWYiOnsibmFtZSI6ImludGVybmFsLW9yZGVycy11c2VycyIsImtleSI6Ik1PTkdPREJfQkFDS1VQX1BBU1NXT1JEX0VTQ0FQRUQiLCJvcHRpb25hbCI6ZmFsc2V9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfUkVQTFNFVCIsInZhbHVlIjoicnMwIn0seyJuYW1lIjoiUEJNX01PTkdPREJfUE9SVCIsInZhbHVlIjoiMjcwMTcifSx7Im5hbWUiOiJQQk1fQUdFTlRfU0lERUNBUiIsInZhbHVlIjoidHJ1ZSJ9LHsibmFtZSI6IlBCTV9BR0VOVF9TSURFQ0FSX1NMRUVQIiwidmFsdWUiOiI1In0seyJuYW1lIjoiUE9EX05BTUUiLCJ2YWx1ZUZyb20iOnsiZmllbGRSZWYiOnsiZmllbGRQYXRoIjoibWV0YWRhdGEubmFtZSJ9fX0seyJuYW1lIjoiUEJNX01PTkdPREJfVVJJIiwidmFsdWUiOiJtb25nb2RiOi8vJChQQk1fQUdFTlRfTU9OR09EQl9VU0VSTkFNRSk6JChQQk1fQUdFTlRfTU9OR09EQl9QQVNTV09SRClAbG9jYWxob3N0OiQoUEJNX01PTkdPREJfUE9SVCkvP3Rscz10cnVlXHUwMDI2dGxzQ2VydGlmaWNhdGVLZXlGaWxlPS90bXAvdGxzLnBlbVx1MDAyNnRsc0NBRmlsZT0vZXRjL21vbmdvZGItc3NsL2NhLmNydFx1MDAyNnRsc0luc2VjdXJlPXRydWUifSx7Im5hbWUiOiJQQk1fQUdFTlRfVExTX0VOQUJMRUQiLCJ2YWx1ZSI6InRydWUifV0sInJlc291cmNlcyI6e30sInZvbHVtZU1vdW50cyI6W3sibmFtZSI6InNzbCIsInJlYWRPbmx5Ijp0cnVlLCJtb3VudFBhdGgiOiIvZXRjL21vbmdvZGItc3NsIn0seyJuYW1lIjoiYmluIiwicmVhZE9ubHkiOnRydWUsIm1vdW50UGF0aCI6Ii9vcHQvcGVyY29uYSJ9LHsibmFtZSI6Im1vbmdvZC1kYXRhIiwibW91bnRQYXRoIjoiL2RhdGEvZGIifV0sImltYWdlUHVsbFBvbGljeSI6IklmTm90UHJlc2VudCIsInNlY3VyaXR5Q29udGV4dCI6eyJydW5Bc1VzZXIiOjEwMDEsInJ1bkFzTm9uUm9vdCI6dHJ1ZX19XSwicmVzdGFydFBvbGljeSI6IkFsd2F5cyIsInRlcm1pbmF0aW9uR3JhY2VQZXJpb2RTZWNvbmRzIjo2MCwic2VydmljZUFjY291bnROYW1lIjoiZGVmYXVsdCIsInNlY3VyaXR5Q29udGV4dCI6eyJmc0dyb3VwIjoxMDAxfX19LCJ2b2x1bWVDbGFpbVRlbXBsYXRlcyI6W3sia2luZCI6IlBlcnNpc3RlbnRWb2x1bWVDbGFpbSIsImFwaVZlcnNpb24iOiJ2MSIsIm1ldGFkYXRhIjp7Im5hbWUiOiJtb25nb2QtZGF0YSIsIm5hbWVzcGFjZSI6InNjZW5hcmlvLXBlcmNvbmEtbW9uZ29kYiJ9LCJzcGVjIjp7ImFjY2Vzc01vZGVzIjpbIlJlYWRXcml0ZU9uY2UiXSwicmVzb3VyY2VzIjp7InJlcXVlc3RzIjp7InN0b3JhZ2UiOiIxR2kifX0sInN0b3JhZ2VDbGFzc05hbWUiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIifSwic3RhdHVzIjp7fX1dLCJzZXJ2aWNlTmFtZSI6Im9yZGVycy1yczAiLCJ1cGRhdGVTdHJhdGVneSI6eyJ0eXBlIjoiT25EZWxldGUifX0=
+  creationTimestamp: '2027-01-09T02:07:14Z'
   generation: 1
   labels:
     app.kubernetes.io/component: mongod
@@ -386,9 +331,9 @@ metadata:
     controller: true
     kind: PerconaServerMongoDB
     name: orders
-    uid: f236fb4b-bf18-46fd-8693-640c07627347
-  resourceVersion: '6885'
-  uid: a81888b8-649a-4a2f-bd88-ed68b3155c95
+    uid: 22c772c0-2e43-4e73-bbd5-940348531766
+  resourceVersion: '1759'
+  uid: 4e4884cd-4998-4bc0-8328-0062bf1de2f8
 spec:
   persistentVolumeClaimRetentionPolicy:
     whenDeleted: Retain
@@ -408,8 +353,8 @@ spec:
   template:
     metadata:
       annotations:
-        percona.com/ssl-hash: 11668718949a22b657c810742ce30c1c
-        percona.com/ssl-internal-hash: d3f655276c184b3384255e5b4b6e9946
+        percona.com/ssl-hash: a43baee2e22ec6713de4bf6173643d12
+        percona.com/ssl-internal-hash: 0b42c3731f8bf62ead593acce6d31984
       labels:
         app.kubernetes.io/component: mongod
         app.kubernetes.io/instance: orders
@@ -637,11 +582,11 @@ status:
   availableReplicas: 3
   collisionCount: 0
   currentReplicas: 3
-  currentRevision: orders-rs0-57bfdb595c
+  currentRevision: orders-rs0-599849dd66
   observedGeneration: 1
   readyReplicas: 3
   replicas: 3
-  updateRevision: orders-rs0-57bfdb595c
+  updateRevision: orders-rs0-599849dd66
   updatedReplicas: 3
 ---
 apiVersion: v1
@@ -649,12 +594,12 @@ kind: Pod
 metadata:
   annotations:
     firebreak.dev/database: none
-  creationTimestamp: '2027-01-08T18:28:59Z'
+  creationTimestamp: '2027-01-09T02:06:01Z'
   generation: 1
   name: client
   namespace: scenario-percona-mongodb
-  resourceVersion: '4925'
-  uid: 5e2ebfc1-16af-4127-9591-13127c5a5f79
+  resourceVersion: '1404'
+  uid: d677ed99-a55c-4549-a482-c58f6e334057
 spec:
   containers:
   - command:
@@ -662,7 +607,7 @@ spec:
     - /pods/mongodb_client.py
     - write
     - orders-rs0.scenario-percona-mongodb.svc.cluster.local
-    - '943293700'
+    - '946035900'
     env:
     - name: MONGODB_USER
       valueFrom:
@@ -713,27 +658,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-09T02:06:03Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:59Z'
+    lastTransitionTime: '2027-01-09T02:06:01Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-09T02:06:03Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:29:00Z'
+    lastTransitionTime: '2027-01-09T02:06:03Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:28:59Z'
+    lastTransitionTime: '2027-01-09T02:06:01Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -749,24 +694,24 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:29:00Z'
+        startedAt: '2027-01-09T02:06:02Z'
     volumeMounts:
     - mountPath: /pods
       name: pods
   hostIP: 10.244.0.1
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.23
+  podIP: 10.244.0.9
   qosClass: Burstable
-  startTime: '2027-01-08T18:28:59Z'
+  startTime: '2027-01-09T02:06:01Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: 11668718949a22b657c810742ce30c1c
-    percona.com/ssl-internal-hash: d3f655276c184b3384255e5b4b6e9946
-  creationTimestamp: '2027-01-08T18:44:57Z'
+    percona.com/ssl-hash: a43baee2e22ec6713de4bf6173643d12
+    percona.com/ssl-internal-hash: 0b42c3731f8bf62ead593acce6d31984
+  creationTimestamp: '2027-01-09T02:07:14Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -777,7 +722,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '0'
-    controller-revision-hash: orders-rs0-57bfdb595c
+    controller-revision-hash: orders-rs0-599849dd66
     statefulset.kubernetes.io/pod-name: orders-rs0-0
   name: orders-rs0-0
   namespace: scenario-percona-mongodb
@@ -787,9 +732,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: a81888b8-649a-4a2f-bd88-ed68b3155c95
-  resourceVersion: '6782'
-  uid: 6f453074-f2d7-4f17-ac48-b45da7b448ae
+    uid: 4e4884cd-4998-4bc0-8328-0062bf1de2f8
+  resourceVersion: '1654'
+  uid: d5f1568f-5fa8-470f-833f-0432cfb7182e
 spec:
   containers:
   - args:
@@ -1009,27 +954,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:02Z'
+    lastTransitionTime: '2027-01-09T02:07:16Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:02Z'
+    lastTransitionTime: '2027-01-09T02:07:17Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:14Z'
+    lastTransitionTime: '2027-01-09T02:07:29Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:14Z'
+    lastTransitionTime: '2027-01-09T02:07:29Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:44:57Z'
+    lastTransitionTime: '2027-01-09T02:07:15Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1043,7 +988,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:46:03Z'
+        startedAt: '2027-01-09T02:07:17Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1064,7 +1009,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:46:02Z'
+        startedAt: '2027-01-09T02:07:17Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1098,25 +1043,25 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:46:01Z'
+        finishedAt: '2027-01-09T02:07:16Z'
         reason: Completed
-        startedAt: '2027-01-08T18:46:01Z'
+        startedAt: '2027-01-09T02:07:16Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.29
+  podIP: 10.244.0.10
   qosClass: BestEffort
-  startTime: '2027-01-08T18:44:57Z'
+  startTime: '2027-01-09T02:07:15Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: 11668718949a22b657c810742ce30c1c
-    percona.com/ssl-internal-hash: d3f655276c184b3384255e5b4b6e9946
-  creationTimestamp: '2027-01-08T18:46:14Z'
+    percona.com/ssl-hash: a43baee2e22ec6713de4bf6173643d12
+    percona.com/ssl-internal-hash: 0b42c3731f8bf62ead593acce6d31984
+  creationTimestamp: '2027-01-09T02:07:29Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -1127,7 +1072,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '1'
-    controller-revision-hash: orders-rs0-57bfdb595c
+    controller-revision-hash: orders-rs0-599849dd66
     statefulset.kubernetes.io/pod-name: orders-rs0-1
   name: orders-rs0-1
   namespace: scenario-percona-mongodb
@@ -1137,9 +1082,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: a81888b8-649a-4a2f-bd88-ed68b3155c95
-  resourceVersion: '6828'
-  uid: d6e6f6eb-5fe3-4892-a638-8cd18e1607f3
+    uid: 4e4884cd-4998-4bc0-8328-0062bf1de2f8
+  resourceVersion: '1703'
+  uid: 42a7a3ce-633b-446a-9418-851879b2f1e3
 spec:
   containers:
   - args:
@@ -1359,27 +1304,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:16Z'
+    lastTransitionTime: '2027-01-09T02:07:32Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:16Z'
+    lastTransitionTime: '2027-01-09T02:07:33Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:28Z'
+    lastTransitionTime: '2027-01-09T02:07:46Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:28Z'
+    lastTransitionTime: '2027-01-09T02:07:46Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:14Z'
+    lastTransitionTime: '2027-01-09T02:07:29Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1393,7 +1338,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:46:17Z'
+        startedAt: '2027-01-09T02:07:34Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1414,7 +1359,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:46:16Z'
+        startedAt: '2027-01-09T02:07:33Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1448,25 +1393,25 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:46:15Z'
+        finishedAt: '2027-01-09T02:07:32Z'
         reason: Completed
-        startedAt: '2027-01-08T18:46:15Z'
+        startedAt: '2027-01-09T02:07:32Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.30
+  podIP: 10.244.0.11
   qosClass: BestEffort
-  startTime: '2027-01-08T18:46:14Z'
+  startTime: '2027-01-09T02:07:30Z'
 ---
 apiVersion: v1
 kind: Pod
 metadata:
   annotations:
-    percona.com/ssl-hash: 11668718949a22b657c810742ce30c1c
-    percona.com/ssl-internal-hash: d3f655276c184b3384255e5b4b6e9946
-  creationTimestamp: '2027-01-08T18:46:29Z'
+    percona.com/ssl-hash: a43baee2e22ec6713de4bf6173643d12
+    percona.com/ssl-internal-hash: 0b42c3731f8bf62ead593acce6d31984
+  creationTimestamp: '2027-01-09T02:07:46Z'
   generateName: orders-rs0-
   generation: 1
   labels:
@@ -1477,7 +1422,7 @@ metadata:
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
     apps.kubernetes.io/pod-index: '2'
-    controller-revision-hash: orders-rs0-57bfdb595c
+    controller-revision-hash: orders-rs0-599849dd66
     statefulset.kubernetes.io/pod-name: orders-rs0-2
   name: orders-rs0-2
   namespace: scenario-percona-mongodb
@@ -1487,9 +1432,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: a81888b8-649a-4a2f-bd88-ed68b3155c95
-  resourceVersion: '6881'
-  uid: 2fb76468-41ca-4e03-b109-05d364fef794
+    uid: 4e4884cd-4998-4bc0-8328-0062bf1de2f8
+  resourceVersion: '1755'
+  uid: 6e3ef3c3-ec82-46bd-a574-4ab47530bcd8
 spec:
   containers:
   - args:
@@ -1709,27 +1654,27 @@ spec:
 status:
   conditions:
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:31Z'
+    lastTransitionTime: '2027-01-09T02:07:48Z'
     observedGeneration: 1
     status: 'True'
     type: PodReadyToStartContainers
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:32Z'
+    lastTransitionTime: '2027-01-09T02:07:49Z'
     observedGeneration: 1
     status: 'True'
     type: Initialized
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:46Z'
+    lastTransitionTime: '2027-01-09T02:08:03Z'
     observedGeneration: 1
     status: 'True'
     type: Ready
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:46Z'
+    lastTransitionTime: '2027-01-09T02:08:03Z'
     observedGeneration: 1
     status: 'True'
     type: ContainersReady
   - lastProbeTime: null
-    lastTransitionTime: '2027-01-08T18:46:29Z'
+    lastTransitionTime: '2027-01-09T02:07:47Z'
     observedGeneration: 1
     status: 'True'
     type: PodScheduled
@@ -1743,7 +1688,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:46:33Z'
+        startedAt: '2027-01-09T02:07:50Z'
     volumeMounts:
     - mountPath: /etc/mongodb-ssl
       name: ssl
@@ -1764,7 +1709,7 @@ status:
     started: true
     state:
       running:
-        startedAt: '2027-01-08T18:46:33Z'
+        startedAt: '2027-01-09T02:07:50Z'
     volumeMounts:
     - mountPath: /data/db
       name: mongod-data
@@ -1798,26 +1743,26 @@ status:
     state:
       terminated:
         exitCode: 0
-        finishedAt: '2027-01-08T18:46:31Z'
+        finishedAt: '2027-01-09T02:07:49Z'
         reason: Completed
-        startedAt: '2027-01-08T18:46:30Z'
+        startedAt: '2027-01-09T02:07:48Z'
     volumeMounts:
     - mountPath: /opt/percona
       name: bin
   observedGeneration: 1
   phase: Running
-  podIP: 10.244.0.31
+  podIP: 10.244.0.12
   qosClass: BestEffort
-  startTime: '2027-01-08T18:46:29Z'
+  startTime: '2027-01-09T02:07:47Z'
 ---
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 73a9629e-0020-4098-88cb-d8c6bbbd893e
+    firebreak.dev/undeleted-from: 2c6288e6-acfa-46df-b7c3-e7430867c1a5
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T18:43:23Z'
+  creationTimestamp: '2027-01-09T02:07:08Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1827,11 +1772,11 @@ metadata:
     app.kubernetes.io/name: percona-server-mongodb
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
-    firebreak.dev/volume-created: '1799432793'
+    firebreak.dev/volume-created: '1799460189'
   name: mongod-data-orders-rs0-0
   namespace: scenario-percona-mongodb
-  resourceVersion: '6381'
-  uid: 5f682766-4a7d-4ba9-8b60-63869738bf4a
+  resourceVersion: '1566'
+  uid: a7bb93c5-a1e0-4a77-84d5-9c7f44c2cd9a
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1840,7 +1785,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-13
+  volumeName: scenario-percona-mongodb-1799460188-12
 status:
   accessModes:
   - ReadWriteOnce
@@ -1853,9 +1798,9 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 73a9629e-0020-4098-88cb-d8c6bbbd893e
+    firebreak.dev/undeleted-from: 2c6288e6-acfa-46df-b7c3-e7430867c1a5
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T18:43:24Z'
+  creationTimestamp: '2027-01-09T02:07:09Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1865,11 +1810,11 @@ metadata:
     app.kubernetes.io/name: percona-server-mongodb
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
-    firebreak.dev/volume-created: '1799432794'
+    firebreak.dev/volume-created: '1799460188'
   name: mongod-data-orders-rs0-1
   namespace: scenario-percona-mongodb
-  resourceVersion: '6389'
-  uid: cc7085f3-b906-4052-8992-0c1841930ecc
+  resourceVersion: '1574'
+  uid: 2e12cfb7-1b40-43c9-8e8d-cf2cb1c9e8c1
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1878,7 +1823,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-16
+  volumeName: scenario-percona-mongodb-1799460188-2
 status:
   accessModes:
   - ReadWriteOnce
@@ -1891,9 +1836,9 @@ kind: PersistentVolumeClaim
 metadata:
   annotations:
     firebreak.dev/rebound: 'true'
-    firebreak.dev/undeleted-from: 73a9629e-0020-4098-88cb-d8c6bbbd893e
+    firebreak.dev/undeleted-from: 2c6288e6-acfa-46df-b7c3-e7430867c1a5
     pv.kubernetes.io/bind-completed: 'yes'
-  creationTimestamp: '2027-01-08T18:43:25Z'
+  creationTimestamp: '2027-01-09T02:07:10Z'
   finalizers:
   - kubernetes.io/pvc-protection
   labels:
@@ -1903,11 +1848,11 @@ metadata:
     app.kubernetes.io/name: percona-server-mongodb
     app.kubernetes.io/part-of: percona-server-mongodb
     app.kubernetes.io/replset: rs0
-    firebreak.dev/volume-created: '1799432793'
+    firebreak.dev/volume-created: '1799460189'
   name: mongod-data-orders-rs0-2
   namespace: scenario-percona-mongodb
-  resourceVersion: '6398'
-  uid: 58f61eb5-ca9e-48a5-8c8a-c8c5535130fe
+  resourceVersion: '1584'
+  uid: 109ff1f9-cbca-4823-bd0d-4ae75d0934c1
 spec:
   accessModes:
   - ReadWriteOnce
@@ -1916,7 +1861,7 @@ spec:
       storage: 1Gi
   storageClassName: scenario-percona-mongodb
   volumeMode: Filesystem
-  volumeName: scenario-percona-mongodb-1799432792-10
+  volumeName: scenario-percona-mongodb-1799460188-13
 status:
   accessModes:
   - ReadWriteOnce
@@ -1929,7 +1874,7 @@ kind: Service
 metadata:
   annotations:
     percona.com/last-config-hash: eyJwb3J0cyI6W3sibmFtZSI6Im1vbmdvZGIiLCJhcHBQcm90b2NvbCI6Im1vbmdvIiwicG9ydCI6MjcwMTcsInRhcmdldFBvcnQiOjI3MDE3fV0sInNlbGVjdG9yIjp7ImFwcC5rdWJlcm5ldGVzLmlvL2luc3RhbmNlIjoib3JkZXJzIiwiYXBwLmt1YmVybmV0ZXMuaW8vbWFuYWdlZC1ieSI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGItb3BlcmF0b3IiLCJhcHAua3ViZXJuZXRlcy5pby9uYW1lIjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYiIsImFwcC5rdWJlcm5ldGVzLmlvL3BhcnQtb2YiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcmVwbHNldCI6InJzMCJ9LCJjbHVzdGVySVAiOiJOb25lIn0=
-  creationTimestamp: '2027-01-08T18:43:27Z'
+  creationTimestamp: '2027-01-09T02:07:14Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: percona-server-mongodb-operator
@@ -1943,9 +1888,9 @@ metadata:
     controller: true
     kind: PerconaServerMongoDB
     name: orders
-    uid: f236fb4b-bf18-46fd-8693-640c07627347
-  resourceVersion: '6406'
-  uid: a9827508-0212-49e5-b38e-0341aaed65ce
+    uid: 22c772c0-2e43-4e73-bbd5-940348531766
+  resourceVersion: '1600'
+  uid: e32eaace-e01e-430e-aaff-d527d5080ed9
 spec:
   clusterIP: None
   clusterIPs:
@@ -1975,8 +1920,8 @@ apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   annotations:
-    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLW1vbmdvZC1yczAiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLXJzMCIsInVpZCI6ImE4MTg4OGI4LTY0OWEtNGEyZi1iZDg4LWVkNjhiMzE1NWM5NSIsImNvbnRyb2xsZXIiOnRydWV9XX0sInNwZWMiOnsic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
-  creationTimestamp: '2027-01-08T18:43:28Z'
+    percona.com/last-config-hash: eyJraW5kIjoiUG9kRGlzcnVwdGlvbkJ1ZGdldCIsImFwaVZlcnNpb24iOiJwb2xpY3kvdjEiLCJtZXRhZGF0YSI6eyJuYW1lIjoib3JkZXJzLW1vbmdvZC1yczAiLCJuYW1lc3BhY2UiOiJzY2VuYXJpby1wZXJjb25hLW1vbmdvZGIiLCJsYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn0sIm93bmVyUmVmZXJlbmNlcyI6W3siYXBpVmVyc2lvbiI6ImFwcHMvdjEiLCJraW5kIjoiU3RhdGVmdWxTZXQiLCJuYW1lIjoib3JkZXJzLXJzMCIsInVpZCI6IjRlNDg4NGNkLTQ5OTgtNGJjMC04MzI4LTAwNjJiZjFkZTJmOCIsImNvbnRyb2xsZXIiOnRydWV9XX0sInNwZWMiOnsic2VsZWN0b3IiOnsibWF0Y2hMYWJlbHMiOnsiYXBwLmt1YmVybmV0ZXMuaW8vY29tcG9uZW50IjoibW9uZ29kIiwiYXBwLmt1YmVybmV0ZXMuaW8vaW5zdGFuY2UiOiJvcmRlcnMiLCJhcHAua3ViZXJuZXRlcy5pby9tYW5hZ2VkLWJ5IjoicGVyY29uYS1zZXJ2ZXItbW9uZ29kYi1vcGVyYXRvciIsImFwcC5rdWJlcm5ldGVzLmlvL25hbWUiOiJwZXJjb25hLXNlcnZlci1tb25nb2RiIiwiYXBwLmt1YmVybmV0ZXMuaW8vcGFydC1vZiI6InBlcmNvbmEtc2VydmVyLW1vbmdvZGIiLCJhcHAua3ViZXJuZXRlcy5pby9yZXBsc2V0IjoicnMwIn19LCJtYXhVbmF2YWlsYWJsZSI6MX0sInN0YXR1cyI6eyJkaXNydXB0aW9uc0FsbG93ZWQiOjAsImN1cnJlbnRIZWFsdGh5IjowLCJkZXNpcmVkSGVhbHRoeSI6MCwiZXhwZWN0ZWRQb2RzIjowfX0=
+  creationTimestamp: '2027-01-09T02:07:14Z'
   generation: 1
   labels:
     app.kubernetes.io/component: mongod
@@ -1992,9 +1937,9 @@ metadata:
     controller: true
     kind: StatefulSet
     name: orders-rs0
-    uid: a81888b8-649a-4a2f-bd88-ed68b3155c95
-  resourceVersion: '6882'
-  uid: b132960b-9be5-40f4-8eb8-017840012d81
+    uid: 4e4884cd-4998-4bc0-8328-0062bf1de2f8
+  resourceVersion: '1758'
+  uid: a2b5d739-6349-4042-ae08-9490defc3ff5
 spec:
   maxUnavailable: 1
   selector:
@@ -2007,7 +1952,7 @@ spec:
       app.kubernetes.io/replset: rs0
 status:
   conditions:
-  - lastTransitionTime: '2027-01-08T18:46:46Z'
+  - lastTransitionTime: '2027-01-09T02:08:03Z'
     message: ''
     observedGeneration: 1
     reason: SufficientPods
@@ -2023,8 +1968,8 @@ apiVersion: v1
 kind: Endpoints
 metadata:
   annotations:
-    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-08T18:46:46Z'
-  creationTimestamp: '2027-01-08T18:43:27Z'
+    endpoints.kubernetes.io/last-change-trigger-time: '2027-01-09T02:08:03Z'
+  creationTimestamp: '2027-01-09T02:07:14Z'
   labels:
     app.kubernetes.io/instance: orders
     app.kubernetes.io/managed-by: percona-server-mongodb-operator
@@ -2035,34 +1980,34 @@ metadata:
     service.kubernetes.io/headless: ''
   name: orders-rs0
   namespace: scenario-percona-mongodb
-  resourceVersion: '6884'
-  uid: b514b758-5d85-4cfc-9ce2-91079c447853
+  resourceVersion: '1757'
+  uid: b84377be-7998-42c8-a6ae-848b02ad939a
 subsets:
 - addresses:
   - hostname: orders-rs0-0
-    ip: 10.244.0.29
+    ip: 10.244.0.10
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-0
       namespace: scenario-percona-mongodb
-      uid: 6f453074-f2d7-4f17-ac48-b45da7b448ae
+      uid: d5f1568f-5fa8-470f-833f-0432cfb7182e
   - hostname: orders-rs0-1
-    ip: 10.244.0.30
+    ip: 10.244.0.11
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-1
       namespace: scenario-percona-mongodb
-      uid: d6e6f6eb-5fe3-4892-a638-8cd18e1607f3
+      uid: 42a7a3ce-633b-446a-9418-851879b2f1e3
   - hostname: orders-rs0-2
-    ip: 10.244.0.31
+    ip: 10.244.0.12
     nodeName: node-0
     targetRef:
       kind: Pod
       name: orders-rs0-2
       namespace: scenario-percona-mongodb
-      uid: 2fb76468-41ca-4e03-b109-05d364fef794
+      uid: 6e3ef3c3-ec82-46bd-a574-4ab47530bcd8
   ports:
   - appProtocol: mongo
     name: mongodb
