@@ -1979,6 +1979,12 @@ spec:
                       CEL expression for the name of the resource of `pod`. Defaults to the owner of the pod or of
                       its workload, or else the value of the first `groupBy` label.
                     type: string
+                  namesDatabase:
+                    description: |-
+                      Whether the database has the kind and the name of this resource, however many workloads it
+                      has. `groupBy` must be the one label with that name. By default, a database with one workload
+                      is named after that.
+                    type: boolean
                   ownsMembers:
                     description: >-
                       Whether a pod is a member only if a resource of this kind owns it or its

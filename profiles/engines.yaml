@@ -110,8 +110,8 @@ kafka:
   startsTogether: true
   startStep: >-
     With Strimzi, first create its KafkaNodePools, KafkaTopics and KafkaUsers, or the operator deletes those that it does not find. Create the Kafka
-    with the annotation `strimzi.io/pause-reconciliation: "true"`, set its `status.clusterId` to the `cluster.id` in meta.properties on a volume,
-    and then remove the annotation.
+    with the annotation `strimzi.io/pause-reconciliation: "true"`, and wait for its condition ReconciliationPaused, which can take several minutes
+    right after a deletion. Then set its `status.clusterId` to the `cluster.id` in meta.properties on a volume, and remove the annotation.
 mariadb:
   names: [mariadb]
   replication: PrimaryReplica

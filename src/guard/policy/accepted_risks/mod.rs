@@ -123,7 +123,7 @@ impl AcceptedRisk {
     pub(crate) fn covers(&self, group: &Group, inventory: &Inventory) -> bool {
         inventory.has_labels(group, &self.selector)
             && self.namespace.as_ref().is_none_or(|name| group.namespace == *name)
-            && self.database.as_ref().is_none_or(|name| group.name == *name)
+            && group.name_match(None, self.database.as_deref(), inventory).is_some()
     }
 }
 

@@ -95,3 +95,18 @@ fn kafka_keeps_its_name_when_a_second_pool_gets_members() {
         assert_eq!([&database["kind"], &database["name"]], ["Kafka", "orders"], "{state}");
     }
 }
+
+#[test]
+fn accepted_risk_may_name_a_workload_of_its_database() {
+    let accepted = |database: &str| {
+        let directory = World::load("tests/data/operators/strimzi/healthy.yaml").directory();
+        let risk = json!({"reason": "NodeLossTakesAllMembers", "until": "2027-06-01",
+            "because": "it has one node", "database": format!("scenario-strimzi/{database}")});
+        directory.add(".firebreak.yaml", &json!({"acceptRisks": [risk]}).to_string());
+
+        let output = directory.run(&["risks", "--world=world.json", "--now=2027-01-09T00:00:00Z"]);
+        output.out.contains(", 1 accepted")
+    };
+
+    assert_eq!(["orders", "orders-main", "other"].map(accepted), [true, true, false]);
+}
