@@ -160,7 +160,9 @@ class Strimzi(System):
 
         *pools, kafka = self.manifests()
         self.apply(*pools, kafka | {"metadata": {"name": NAME, "annotations": {PAUSE: "true"}}})
-        self.kubectl("wait", "--for=condition=ReconciliationPaused", self.resource, NAME, "--timeout=2m")
+        # A reconciliation of the deleted Kafka may hold its name's lock, and wait 5 minutes for a pod that is gone.
+        # The next periodic one follows within 2 minutes.
+        self.kubectl("wait", "--for=condition=ReconciliationPaused", self.resource, NAME, "--timeout=9m")
         status = json.dumps({"status": {"clusterId": cluster_id}})
         self.kubectl("patch", self.resource, NAME, "--subresource=status", "--type=merge", f"--patch={status}")
         self.kubectl("annotate", self.resource, NAME, f"{PAUSE}-")
