@@ -7,8 +7,8 @@ from conformance.drills.library.conftest import add_sized_volumes
 from harness import images
 from harness.node import Node
 
-# The S3 server is in the cluster, and on another port than 443.
-SETTINGS = ["networkPolicy.egressPorts={8333}"]
+# The S3 server is in the cluster, and on another port than 443. The probes of pake run commands in its pods.
+SETTINGS = ["networkPolicy.egressPorts={8333}", "runs.probeExec=true"]
 
 
 @pytest.fixture(scope="package")

@@ -25,6 +25,8 @@ VOLUME = {"storageClassName": SIZED, "accessModes": ["ReadWriteOnce"], "resource
 class Example:
     """`namespace` is that of the client. The user's directory has a copy of the example with shorter durations."""
 
+    fault_seconds = FAULT_SECONDS
+
     def __init__(self, cluster: Cluster, name: str, namespace: str, directory: Path) -> None:
         self.cluster = cluster
         self.namespace = namespace
@@ -35,7 +37,7 @@ class Example:
         for file in self._source.glob("*.yaml"):
             objects = [document for document in documents(file) if document]
             for experiment in (document for document in objects if document["kind"] == "SanctionedExperiment"):
-                shorten(experiment["spec"], FAULT_SECONDS)
+                shorten(experiment["spec"], self.fault_seconds)
                 # A scheduled run would get in the way of the test's own.
                 experiment["spec"].pop("schedules", None)
             (self.directory / file.name).write_text(yaml.safe_dump_all(objects))
@@ -120,6 +122,16 @@ class Example:
                 statuses[command.split()[2].split("/")[1]] = self._status(output)
         return statuses
 
+    def prepare_runs(self) -> None:
+        """Runs the commands of the README's "Run it" that start no run."""
+        for command in self.commands("Run it"):
+            if not command.startswith("firebreak run "):
+                self.shell.run(command)
+
+    def run_passing(self, experiment: str) -> Object:
+        """Runs an experiment, as NAMESPACE/NAME, and returns the status of the run."""
+        return self._status(self.shell.run(f"firebreak run {experiment} --wait"))
+
     def _status(self, output: str) -> Object:
         [(namespace, name)] = re.findall(r"^(\S+)/(\S+) created$", output, re.MULTILINE)
         status: Object = self.cluster.get("experimentrun", name, f"--namespace={namespace}")["status"]
@@ -154,8 +166,14 @@ class Example:
         """Frees the cores for the next stack. The example's policies go, and those of the installation stay."""
         self.kubectl("delete", "pod/client", "--ignore-not-found")
         self.cluster.kubectl("delete", f"--filename={self.directory}/policy.yaml", "--ignore-not-found")
+        # Some examples replace the policy `baseline`, which has now gone with theirs.
+        self.shell.run("firebreak init policy --context | kubectl apply --filename -")
         for name in self.kubectl("get", ",".join(kinds), "--output=name").split():
-            deletion = f"kubectl delete {name} --namespace {self.namespace} --wait=false"
-            if (denial := self.shell.attempt(deletion)).returncode:
-                self.shell.follow(denial.stdout)
-                self.shell.run(deletion)
+            self.delete(f"{name} --namespace {self.namespace} --wait=false")
+
+    def delete(self, arguments: str) -> None:
+        """Runs `kubectl delete`, after doing what a denial asks for."""
+        deletion = f"kubectl delete {arguments}"
+        if (denial := self.shell.attempt(deletion)).returncode:
+            self.shell.follow(denial.stdout)
+            self.shell.run(deletion)

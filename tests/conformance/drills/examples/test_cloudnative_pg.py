@@ -68,16 +68,22 @@ class Postgres(Example):
         self.shell.follow(output, "--discard")
 
 
-def test_cnpg_proposal(guarded: Cluster, tmp_path: Path) -> None:
-    stack = Postgres(guarded, "cnpg-proposal", "cnpg-test", tmp_path)
+def deploy_proposal(stack: Postgres, **store_settings: str) -> None:
+    """Starts the database of cnpg-proposal, and takes its first backup."""
     [manifest] = stack.declared("Cluster", "test-cluster")
-    manifest["spec"]["backup"]["barmanObjectStore"] |= {"endpointURL": ENDPOINT, "data": {"immediateCheckpoint": True}}
+    store = manifest["spec"]["backup"]["barmanObjectStore"]
+    store |= {"endpointURL": ENDPOINT, "data": {"immediateCheckpoint": True}, **store_settings}
     stack.create(manifest)
     [schedule] = stack.declared("ScheduledBackup", "test-cluster-daily")
     hour = (datetime.now(UTC).hour + 12) % 24
     schedule["spec"] |= {"schedule": f"0 0 {hour} * * *", "immediate": True, "target": "primary"}
     stack.apply(schedule)
     stack.wait_for_backup()
+
+
+def test_cnpg_proposal(guarded: Cluster, tmp_path: Path) -> None:
+    stack = Postgres(guarded, "cnpg-proposal", "cnpg-test", tmp_path)
+    deploy_proposal(stack)
 
     first = stack.status()["currentPrimary"]
     stack.check(stack.follow("Run it"))

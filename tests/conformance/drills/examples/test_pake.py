@@ -56,7 +56,7 @@ def deploy_databases(stack: Example, node: Node) -> None:
     stack.kubectl("wait", "--for=condition=Complete", "job/dump", "--timeout=3m")
 
 
-def deploy_application(stack: Example) -> None:
+def deploy_application(stack: Example, *python_arguments: str) -> None:
     deployments = stack.declared("Deployment", "pake-api", "pake-ai-worker", "egress-proxy")
     for deployment in deployments:
         stack.add_namespace(deployment["metadata"]["namespace"])
@@ -64,7 +64,7 @@ def deploy_application(stack: Example) -> None:
         pod |= {"securityContext": {"runAsUser": 1000}, "volumes": [{"name": "pods", "configMap": {"name": "pods"}}]}
         pod["containers"][0] |= {
             "image": PYTHON,
-            "command": ["python3", "/pods/fallback.py"],
+            "command": ["python3", *python_arguments],
             "volumeMounts": [{"name": "pods", "mountPath": "/pods"}],
             "readinessProbe": {"tcpSocket": {"port": 8080}, "periodSeconds": 2},
         }
@@ -84,7 +84,7 @@ def answers_to_workers(cluster: Cluster, service: str, status: Object) -> set[st
 def test_pake(guarded: Cluster, node: Node, tmp_path: Path) -> None:
     stack = Example(guarded, "pake", "database", tmp_path)
     deploy_databases(stack, node)
-    deploy_application(stack)
+    deploy_application(stack, "/pods/fallback.py")
     urls = ["http://pake-api.pake-api:8080/health", f"{WORKERS}/completion", f"{WORKERS}/upload"]
     stack.start_client("postgres:e2e", "/pods/caller.py", *urls)
 
