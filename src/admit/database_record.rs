@@ -88,19 +88,6 @@ impl<'v> Recordable<'v> {
         group.as_str() == "apps" || Undelete::of(group).is_some()
     }
 
-    /// Returns the resource whose manifest the user has to apply, unless `undelete` can create it.
-    fn operated_by(&self) -> Option<String> {
-        if self.is_recreatable() {
-            return None;
-        }
-
-        // Strimzi's pods can outlive their Kafka, but no user has a manifest of their workload.
-        if self.group.profile().is_some_and(|facts| facts.profile.naming_resource().is_some()) {
-            return Some(format!("{} {}", self.group.kind, self.group.name));
-        }
-        Some(format!("{} {}", self.data.resource.kind, self.data.resource.name))
-    }
-
     pub(crate) fn primary(&self) -> Primary {
         Assessment::lasting(self.inventory, self.group)
             .map_or(Primary::Unknown, Assessment::recorded_primary)
@@ -241,6 +228,8 @@ impl<'v> Recordable<'v> {
         let losses = deletion::exposure(self.units[0], self.inventory);
         let backup =
             losses.last().and_then(|loss| deletion_record::backup(loss, self.inventory, now));
+        let operated_by = (!self.is_recreatable())
+            .then(|| format!("{} {}", self.data.resource.kind, self.data.resource.name));
         DatabaseRecord {
             primary: if let Primary::Settled(name) = self.primary() { Some(name) } else { None },
             pod: pod
@@ -264,7 +253,7 @@ impl<'v> Recordable<'v> {
             volumes,
             manifests,
             left_out,
-            operated_by: self.operated_by(),
+            operated_by,
             ..self.names()
         }
     }

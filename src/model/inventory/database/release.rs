@@ -134,8 +134,9 @@ impl<'s> DatabaseRelease<'s> {
         };
         super::replication::add_to_release(&mut database, self);
         super::membership::apply(&mut database, self, world);
-        if let Some(reason) = world.unlistable_lookups.take() {
-            assume_worst_case(&mut database, &reason);
+        let unlistable = world.unlistable_lookups.take();
+        if let Some(reason) = &unlistable {
+            assume_worst_case(&mut database, reason);
         }
         let down = database.profile.as_ref().map_or(&[][..], |facts| &facts.down);
         let serving =
@@ -143,12 +144,20 @@ impl<'s> DatabaseRelease<'s> {
         let serving: Vec<PodId> = serving.map(|it| it.id).collect();
         reset_stale_primary(&mut database, |id| serving.contains(&id));
         let workloads = || self.workloads.iter().filter_map(|own| own.set.workload);
-        let identity = resource.map_or_else(|| set.identity(), DatabaseIdentity::of);
         let naming_resource =
             self.profile.as_ref().and_then(|matched| matched.profile.naming_resource());
         let (api_group, kind) = match naming_resource {
             Some(resource) => (resource.group.as_str().into(), resource.kind.as_str().into()),
             None => (owner.api_group.clone(), owner.kind.clone()),
+        };
+
+        // Strimzi's pods outlive their Kafka. They are what is left of that database, and not a successor.
+        let is_left_over =
+            naming_resource.is_some() && owner.api_group != "apps" && unlistable.is_none();
+        let identity = match resource {
+            Some(resource) => DatabaseIdentity::of(resource),
+            None if is_left_over => None,
+            None => set.identity(),
         };
 
         Some(Group {

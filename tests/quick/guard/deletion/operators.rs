@@ -286,3 +286,20 @@ fn zalando_keeps_unowned_claims_if_every_configuration_says_so() {
         "data-db-0",
     );
 }
+
+#[test]
+fn brokers_that_outlive_their_kafka_are_no_new_database_and_stay_guarded() {
+    let whole = World::load("tests/data/operators/strimzi/healthy.yaml")
+        .and(super::world::policy(&json!({"edition": 2027, "protects": {"databases": ["*"]}})));
+    let mut left_over = whole.clone();
+    left_over.objects.retain(|object| object["kind"] != "Kafka");
+
+    // The controller keeps one record for each identity.
+    for (world, expected) in [(whole, Some("Kafka")), (left_over, None)] {
+        let inventory = world.inventory();
+        let (_, kafka) = inventory.groups().find(|(_, group)| group.database.is_some()).unwrap();
+        assert_eq!(kafka.identity().map(|identity| identity.kind.as_str()), expected);
+
+        assert_denied(&world.delete("KafkaNodePool", "main"), "data-orders-main-0");
+    }
+}
