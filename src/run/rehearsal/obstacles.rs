@@ -27,6 +27,7 @@ const SETTING_NOT_APPLIED: &str = "SettingNotApplied";
 pub(crate) const SERVER_QUERY: &str = "SELECT json_build_object(
     'isPrimary', NOT pg_is_in_recovery(),
     'isStreaming', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
+    'isSilent', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE last_msg_receipt_time < now() - interval '10 s'),
     'hasMarker', current_setting('firebreak.rehearsal', true) = 'changed',
     'needsRestart', EXISTS (SELECT FROM pg_settings WHERE pending_restart),
     'settings', (SELECT json_object_agg(lower(name), setting) FROM pg_file_settings WHERE applied),
@@ -107,6 +108,13 @@ impl Sample {
 
     pub(crate) fn is_primary(&self, pod: &Object) -> bool {
         self.servers.get(&pod.reference().name).is_some_and(|server| server["isPrimary"] == true)
+    }
+
+    /// Returns a standby that has heard nothing from its primary for a while. It still reports that it streams until
+    /// `wal_receiver_timeout`, but while the client writes, that silence shows a partition.
+    pub(crate) fn silent_standby(&self) -> Option<&str> {
+        let (name, _) = self.servers.iter().find(|(_, server)| server["isSilent"] == true)?;
+        Some(name)
     }
 
     /// Returns all that keeps the twin from serving as the goal asks.

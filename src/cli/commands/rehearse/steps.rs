@@ -214,7 +214,9 @@ async fn follow_chaos(
             sample.obstacles(watch.planned.subject.twin, &Goal::default()).into_iter().next();
         let failed_write =
             watch.read_client().await.iter().find_map(|attempt| attempt.error.clone());
-        let effect = replaced.or(obstacle.map(|obstacle| obstacle.message)).or(failed_write);
+        let silence = sample.silent_standby().map(|name| format!("{name} received no writes"));
+        let effect =
+            replaced.or(obstacle.map(|obstacle| obstacle.message)).or(failed_write).or(silence);
         record.evidence = record.evidence.take().or(effect);
 
         let error = chaos_mesh::error(&current);
