@@ -22,9 +22,9 @@
   level: Real
   version: 6.0.3
   ran: >-
-    Every step of the operators' scenario but the last. Restore drills, restores to a time, the protection of its keys, and the verdict on a restore that is out of reach.
+    Every step of the operators' scenario. Restore drills, restores to a time, the protection of its keys, and the verdict on a restore that is out of reach.
   notRun: >-
-    Repositories on a volume, and a restore to a time before an `undelete`. The default probe ran only for a user with a schema of its own name.
+    Repositories on a volume, and a restore to a time before an `undelete`.
 - name: mariadb-operator
   operator: mariadb-operator
   level: Real
@@ -49,25 +49,26 @@
   standIn: MariaDB's Galera in place of XtraDB, and HAProxy in place of ProxySQL
   ran: >-
     Every step of the operators' scenario that applies, with a dump in place of XtraBackup. A crash of all members, the forced sizes that it rejects, and the start of a restore.
+    Outside Kubernetes, the writer that ProxySQL 2.7.3 chooses with the operator's own scripts.
   notRun: >-
-    A restore, binary logs, and a run that measures lost writes with the default probe, whose user may not write.
+    A restore, binary logs, ProxySQL's scheduler, and a run that measures lost writes with the default probe, whose user may not write.
 - name: Percona's MongoDB operator
   operator: Percona Server for MongoDB
   level: StandIn
   version: 1.23.0
   standIn: MongoDB Community in place of Percona's server
   ran: >-
-    Members, primary and health through a switchover and a kill. A logical backup from the defaults, a harmful update, and a drain. A member that is cut off, as a recording.
+    Every step of the operators' scenario, with a logical backup.
   notRun: >-
-    A rollout, a scale, an ordinary update, a restore, and encrypted data. The scenario's experiments have not passed. After `undelete`, it started only once its Secrets were replaced by hand.
+    A restore, encrypted data, and sharding. firebreak has no client for MongoDB, so its runs measure no lost writes.
 - name: Strimzi
   profiles: [strimzi]
   level: Real
   version: 1.2.0, with Kafka 4.3.1
   ran: >-
-    Members and health through a kill, a rollout and a scale. Updates, a drain, and a run that deletes a broker.
+    Every step of the operators' scenario that applies, with node pools.
   notRun: >-
-    ZooKeeper, the entity operator, and a start after `undelete`. firebreak sees neither replicas that are out of sync nor lost writes.
+    ZooKeeper and the entity operator. firebreak sees neither replicas that are out of sync nor lost writes.
 - name: etcd-operator
   profiles: [etcd-operator]
   level: Real
