@@ -59,7 +59,6 @@ FIX = "conformance/test_advice.py::test_fix_ends_its_finding_and_a_failover_stil
 FIX_NODE_LOSS = Check(f"{FIX}[NodeLossTakesAllMembers]", 4)
 FIX_BUDGET = Check(f"{FIX}[NoBudget]", 2)
 DRAIN = Check("conformance/test_advice.py::test_printed_steps_drain_every_worker_while_writes_go_on", 8)
-REHEARSAL = Check("conformance/operators/test_rehearsal.py::test_outcome_is_that_of_the_original[cloudnative-pg-5]", 7)
 
 FIRST_BACKUP = Check("conformance/drills/test_backups.py::test_first_backup_restores[cnpg-plugin]", 4)
 RESTORE = Check(
@@ -90,7 +89,6 @@ CLAIMS = [
         [QUICK_START, UNDELETE_CRD],
     ),
     Claim("It denies the update that takes a quorum, a volume or the backups", [SCALE_DOWN, UPDATES]),
-    Claim("`firebreak rehearse` tries a risky change, or a forbidden fault, on a twin", [REHEARSAL]),
     Claim("`firebreak undelete` brings a deleted database back", [QUICK_START, UNDELETE_CRD]),
     Claim("After a dropped table, `firebreak restore` makes a copy as of an earlier time", [RESTORE]),
     Claim("A database without backups gets your defaults, and a drill restores them", [FIRST_BACKUP]),

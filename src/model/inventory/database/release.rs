@@ -13,9 +13,9 @@ use crate::model::inventory::backups::external;
 use crate::model::inventory::cache::unlistable::assume_worst_case;
 use crate::model::inventory::cache::world::World;
 use crate::model::inventory::objects::workload::ANNOTATION_PREFIX;
-use crate::model::inventory::profile::Evaluator;
 use crate::model::inventory::profile::facts::ProfileContext;
 use crate::model::inventory::profile::groups::ProfileMatch;
+use crate::model::inventory::profile::{Evaluator, ResourceKind};
 use crate::model::inventory::{
     Database, DatabaseIdentity, Group, Labels, Pod, PodId, Quorum, RESTORE_DRILL_LABEL,
     SCRATCH_PREFIX, Writer, to_u32,
@@ -119,7 +119,6 @@ impl<'s> DatabaseRelease<'s> {
         evaluators: &[Evaluator],
     ) -> Option<Group> {
         let set = &self.workloads.first()?.set;
-        let owner = &set.owner;
         let mut members: Vec<PodId> = self.members().map(|it| it.id).collect();
         members.sort_unstable();
         world.unlistable_lookups.take();
@@ -144,19 +143,13 @@ impl<'s> DatabaseRelease<'s> {
         let serving: Vec<PodId> = serving.map(|it| it.id).collect();
         reset_stale_primary(&mut database, |id| serving.contains(&id));
         let workloads = || self.workloads.iter().filter_map(|own| own.set.workload);
-        let naming_resource =
-            self.profile.as_ref().and_then(|matched| matched.profile.naming_resource());
-        let (api_group, kind) = match naming_resource {
+        let (api_group, kind) = match self.naming_resource() {
             Some(resource) => (resource.group.as_str().into(), resource.kind.as_str().into()),
-            None => (owner.api_group.clone(), owner.kind.clone()),
+            None => (set.owner.api_group.clone(), set.owner.kind.clone()),
         };
-
-        // Strimzi's pods outlive their Kafka. They are what is left of that database, and not a successor.
-        let is_left_over =
-            naming_resource.is_some() && owner.api_group != "apps" && unlistable.is_none();
         let identity = match resource {
             Some(resource) => DatabaseIdentity::of(resource),
-            None if is_left_over => None,
+            None if unlistable.is_none() && self.needs_its_resource() => None,
             None => set.identity(),
         };
 
@@ -186,6 +179,17 @@ impl<'s> DatabaseRelease<'s> {
                 && set.owner.name.starts_with(SCRATCH_PREFIX),
             members,
         })
+    }
+
+    fn naming_resource(&self) -> Option<&ResourceKind> {
+        self.profile.as_ref()?.profile.naming_resource()
+    }
+
+    /// Whether its workloads are no database without their resource. Strimzi's pods outlive their Kafka, and are then
+    /// what is left of that database, and not a successor.
+    fn needs_its_resource(&self) -> bool {
+        self.naming_resource().is_some()
+            && self.workloads.iter().all(|workload| workload.set.owner.api_group != "apps")
     }
 
     fn database(&self, world: &World<'_>, all: &[Self]) -> Database {
