@@ -134,8 +134,9 @@ impl Change {
             let is_harmless = table
                 .and_then(|table| table.classify(&field.path))
                 .is_some_and(|classified| classified.meaning == Meaning::Harmless);
-            // An annotation of the pods can bring a sidecar.
-            let is_of_pods = field.path.contains(&Step::Field("annotations"));
+            // An annotation of the pods can bring a sidecar, and a label that they cannot have stops the operator.
+            let is_of_pods = field.path.contains(&Step::Field("annotations"))
+                || field.path.contains(&Step::Field("labels"));
             match (stays, is_harmless && !is_of_pods) {
                 (true, _) => {}
                 (false, true) => change.harmless.push(name),

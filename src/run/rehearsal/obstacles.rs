@@ -28,6 +28,7 @@ pub(crate) const SERVER_QUERY: &str = "SELECT json_build_object(
     'isPrimary', NOT pg_is_in_recovery(),
     'isStreaming', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
     'isSilent', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE last_msg_receipt_time < now() - interval '10 s'),
+    'startedAt', extract(epoch FROM pg_postmaster_start_time()),
     'hasMarker', current_setting('firebreak.rehearsal', true) = 'changed',
     'needsRestart', EXISTS (SELECT FROM pg_settings WHERE pending_restart),
     'settings', (SELECT json_object_agg(lower(name), setting) FROM pg_file_settings WHERE applied),
@@ -108,6 +109,14 @@ impl Sample {
 
     pub(crate) fn is_primary(&self, pod: &Object) -> bool {
         self.servers.get(&pod.reference().name).is_some_and(|server| server["isPrimary"] == true)
+    }
+
+    /// Whether any of its servers has started since an earlier sample.
+    pub(crate) fn has_restarted_since(&self, earlier: &Self) -> bool {
+        self.servers.iter().any(|(name, server)| {
+            let before = earlier.servers.get(name);
+            before.is_none_or(|before| before["startedAt"] != server["startedAt"])
+        })
     }
 
     /// Returns a standby that has heard nothing from its primary for a while. It still reports that it streams until

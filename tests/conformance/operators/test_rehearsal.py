@@ -283,6 +283,17 @@ def test_change_that_names_the_archive_does_not_reach_the_twin(stage: Stage) -> 
     assert "Inconclusive (PartlyTried)" in result.stdout
 
 
+def test_setting_that_breaks_only_the_next_start_fails(stage: Stage) -> None:
+    # A reload keeps the old range of versions if the new one is empty.
+    parameters = {"ssl_min_protocol_version": "TLSv1.3", "ssl_max_protocol_version": "TLSv1.2"}
+    section = "postgresql" if isinstance(stage.system, CloudNativePG) else "config"
+
+    result = rehearse(stage, merged(last_applied(stage), {"spec": {section: {"parameters": parameters}}}))
+    assert result.returncode == 1
+    assert "works only until a restart" in result.stdout
+    assert "could not set SSL protocol version range" in result.stdout
+
+
 def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:
     system = stage.system
     system.kubectl("create", "quota", "full", f"--hard=persistentvolumeclaims={SIZE + 2}")

@@ -105,13 +105,16 @@ async fn twin_of_crunchy_gets_a_library_but_no_repository_or_source() {
 #[tokio::test(flavor = "multi_thread")]
 async fn every_changed_field_that_is_not_tried_is_named() {
     let world = recorded("cloudnative-pg");
-    let change = json!({"logLevel": "debug", "description": "orders", "inheritedMetadata": {"annotations": {"inject": "true"}}});
+    let change = json!({"logLevel": "debug", "description": "orders",
+        "inheritedMetadata": {"annotations": {"inject": "true"}, "labels": {"team": "Order Team"}}});
     let hibernation = json!({"metadata": {"annotations": {"cnpg.io/hibernation": "on"}}});
 
     let output = plan(&world, &merged(changed(&world, "Cluster", &change), &hibernation)).await;
 
     let expected = [
         "cannot try the annotation cnpg.io/hibernation, spec.inheritedMetadata.annotations.inject,",
+        "spec.inheritedMetadata.labels.team",
+        "so the rehearsal cannot pass",
         "leaves out spec.description, which",
     ];
     assert_output(&output, 0, &expected);

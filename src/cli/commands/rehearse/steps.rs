@@ -63,8 +63,16 @@ pub(super) async fn rehearse(
     };
     record.end_waiting(&settled, planned.subject.twin);
 
+    let mut latest = settled.sample;
+    if matches!(planned.work, Work::Change(_)) && !latest.has_restarted_since(&sample) {
+        latest = match restart_one_member(watch, &latest).await? {
+            Ok(restarted) => restarted,
+            Err(conclusion) => return Ok(conclusion),
+        };
+    }
+
     watch.say("checking the data")?;
-    let members = settled.sample.members(planned.subject.twin);
+    let members = latest.members(planned.subject.twin);
     if let Some(damage) = data::damage(&before, &content(watch, members[0]).await?) {
         return Ok(damage);
     }
@@ -145,6 +153,28 @@ async fn apply(
         volume_sizes: planned.volume_sizes.clone(),
         deleted_pods: Vec::new(),
     }))
+}
+
+/// A server that reloads a setting may keep the old value, and then refuse to start with the new one. The real update
+/// has no such restart, so it counts neither as downtime nor as a part of the rollout.
+async fn restart_one_member(watch: &mut Watch<'_, '_>, sample: &Sample) -> Step<Sample> {
+    // The primary comes first.
+    let member = sample.members(watch.planned.subject.twin).pop();
+    let member = member.context("the twin has no member")?;
+    let (name, uid) = (&member.reference().name, member.uid().unwrap_or_default());
+    watch.say(&format!("restarting {name}, to see whether it starts with the change"))?;
+
+    let deletion = watch.restorer.session.client.delete(member.reference(), uid, Some(1));
+    deletion.await.context("failed to delete a pod of the twin")?;
+
+    let goal = Goal { has_marker: true, deleted_pods: vec![uid.to_owned()], ..Goal::default() };
+    Ok(match watch.settle(&goal, Duration::ZERO).await? {
+        Ok(settled) => Ok(settled.sample),
+        Err(found) => {
+            let message = format!("the change works only until a restart: {}", found.message);
+            Err(Conclusion::new(found.outcome, found.reason, &message))
+        }
+    })
 }
 
 async fn inject(
