@@ -170,6 +170,7 @@ database.yaml:1: PerconaXtraDBCluster shop/orders has no backups: spec.backup is
   BackupDefaults default would add the following; its operator will not restart it
   warning: spec.backup.image: added, because the operator rejects a cluster without it
   warning: spec.backup.schedule: using keep, because this release does not support retention
+  warning: spec.backup.schedule: keep also deletes the backup data; this operator cannot honor storage.deleteData: false
   warning: the manifest has no UID to make the backup path unique: replace YYYYMMDD-xxxxxxxx with a value that no database has used
   assumed: Secret shop/percona-backup-minio-credentials exists
 
