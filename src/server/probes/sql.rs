@@ -66,6 +66,8 @@ struct EngineSql {
     create: &'static [&'static str],
     /// Creates a schema for the table, for a user who may create no table in the default one.
     create_schema: Option<&'static str>,
+    /// Query for the publications that have the table, in an engine that replicates rows without their table.
+    publications: Option<&'static str>,
     /// Statement that makes the server catch up before a read, if the engine has one.
     catch_up: Option<&'static str>,
     begin: &'static str,
@@ -82,6 +84,9 @@ static POSTGRES: EngineSql = EngineSql {
     ],
     // Since PostgreSQL 15, only the owner of a database may create tables in `public`.
     create_schema: Some("CREATE SCHEMA IF NOT EXISTS firebreak"),
+    publications: Some(
+        "SELECT pubname FROM pg_publication_tables WHERE tablename = 'firebreak_probe'",
+    ),
     catch_up: None,
     begin: "BEGIN",
     sweep: "DELETE FROM {table} WHERE id IN (SELECT id FROM {table} \
@@ -96,6 +101,7 @@ static MYSQL: EngineSql = EngineSql {
          KEY firebreak_probe_run (run, writer, seq)) ENGINE=InnoDB",
     ],
     create_schema: None,
+    publications: None,
     catch_up: Some("SET SESSION wsrep_sync_wait = 1"),
     begin: "START TRANSACTION",
     sweep: "DELETE FROM {table} WHERE written_at < NOW() - INTERVAL 7 DAY \
@@ -310,9 +316,26 @@ impl WriteState {
         Ok(number)
     }
 
+    /// Uses a transaction, so that no client writes to a table that must not stay.
     async fn create_table(&self, session: &mut Session) -> Result<(), SqlError> {
+        session.execute(self.engine.begin).await?;
+        let result = self.create_unpublished_table(session).await;
+        session.execute(if result.is_ok() { "COMMIT" } else { "ROLLBACK" }).await?;
+        result
+    }
+
+    /// A subscriber that gets a row for a table which it lacks stops replicating all others too.
+    async fn create_unpublished_table(&self, session: &mut Session) -> Result<(), SqlError> {
         for statement in self.engine.create {
             session.execute(&self.fill_in(statement)).await?;
+        }
+
+        let Some(query) = self.engine.publications else { return Ok(()) };
+        if let Some(publication) = session.rows(query).await?.first() {
+            return Err(SqlError::new(format!(
+                "the publication {} would send its rows to subscribers that lack the table firebreak_probe",
+                publication.text("pubname")
+            )));
         }
         Ok(())
     }

@@ -272,6 +272,29 @@ async fn postgresql_probe_creates_a_schema_if_its_user_may_not_write_to_public()
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs postgresql"]
+async fn postgresql_probe_creates_no_table_that_would_stop_a_subscriber() {
+    let engine = Engine::PostgreSQL;
+    let server = DatabaseServer::start(engine, "pg-publication");
+    execute(engine, server.port, "CREATE PUBLICATION everything FOR ALL TABLES").await;
+
+    let api = FakeApi::default();
+    put_credentials(&api, PASSWORD, &server.ca);
+    let writes = json!({"mode": "WriteThenRead"});
+    let harness = ProbeHarness::new(&api, &[sql_probe(engine, server.port, &writes)]);
+    harness.wait_for_message(CheckOutcome::Bad, "the publication everything").await;
+    let tables = "SELECT count(*) FROM pg_tables WHERE tablename = 'firebreak_probe'";
+    assert_eq!(execute(engine, server.port, tables).await, 0);
+
+    // A user who creates the table has done so on the subscribers too.
+    let table = "CREATE TABLE firebreak_probe (id bigserial PRIMARY KEY, run text, writer text, seq bigint, \
+        written_at timestamptz DEFAULT now())";
+    execute(engine, server.port, table).await;
+    harness.prober.reset("0b5c");
+    harness.wait_for_result(CheckOutcome::Good).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs postgresql"]
 async fn postgresql_probe_honors_tls_mode_and_credentials() {
     check_tls_and_auth(Engine::PostgreSQL, "pg-tls").await;
 }
