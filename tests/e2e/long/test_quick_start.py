@@ -98,6 +98,7 @@ def test_helm_uninstall_ends_a_run_and_keeps_policies(
 
 def test_readme_installs_firebreak(node: Node, reader: Reader, results: Results) -> None:
     reader.follow([command for command in commands("README.md") if not command.line.startswith(OFFLINE)])
+    reader.follow([Command("firebreak doctor")])
     [image] = images(node)
     assert image.startswith(f"{reader.registry}/firebreak:")
 

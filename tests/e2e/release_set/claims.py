@@ -94,7 +94,7 @@ CLAIMS = [
     Claim("A database without backups gets your defaults, and a drill restores them", [FIRST_BACKUP]),
     Claim("confirms that the fault happened, and measures what clients saw", [FAILOVER]),
     Claim("A console shows all of it in your browser", [CONSOLE]),
-    Claim("Then install it. From that moment, it guards every database", [INSTALL]),
+    Claim("Once firebreak is installed, it guards every database", [INSTALL]),
     Claim("The quick start protects a real PostgreSQL database, fails it over, deletes it", [QUICK_START]),
     Claim("It knows the primary and the quorum of the common operators and charts", [QUICK_START, KILLS]),
     Claim("For another system, write a profile of ten lines", [PROFILE]),
