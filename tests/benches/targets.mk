@@ -46,17 +46,8 @@ bench-churn: binary ### measure a replica while 200 pods change each second, at 
 bench-opa: binary ### compare the throughput and memory of a replica with OPA's, at 10,000 pods (needs opa and wrk)
 	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" cargo test --locked --test cluster -- opa
 
-bench-console: ### measure the console's pages and verdicts with 10,000 pods, 500 databases and 5,000 runs
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.console
-
-bench-risks: ### time risks, databases and backups for 500 and 5,000 databases
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.risks
-
-bench-repository: ### time check on one file among 10,000, ten times the overlays, and a gate on ten times the applications (needs kustomize or kubectl)
-	cargo build --locked --release
-	FIREBREAK_PROGRAM="$${CARGO_TARGET_DIR:-target}/release/firebreak" tests/e2e/python -m benchmarks.repository
+bench-features: binary ### measure each feature through each interface, on a usual input and on ten times that (needs Linux, openssl, and kustomize or kubectl)
+	FIREBREAK_PROGRAM="$(abspath $(OUT))/firebreak" tests/e2e/python -m benchmarks.features $(SEED)
 
 bench-released: ### compare the CPU time of verdicts with that of the last release
 	cargo build --locked --release

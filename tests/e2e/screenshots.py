@@ -9,7 +9,7 @@ from typing import Literal
 
 from playwright.sync_api import Page
 
-from benchmarks.console import world
+from benchmarks.synthetic import world_with_history
 from harness.console import DEMO_PAGES, FLEET_PAGES, PAGES, launched, opened, served, visit
 from harness.system import REPOSITORY
 
@@ -39,6 +39,10 @@ if __name__ == "__main__":
         for directory in map(Path, sys.argv[1:]):
             capture(page, link, [*DEMO_PAGES, "run?name=orders/orders-failover-47"], directory / "demo")
             with tempfile.NamedTemporaryFile("w", suffix=".json") as large:
-                print(json.dumps({"apiVersion": "v1", "kind": "List", "items": [*world(300)]}), file=large, flush=True)
+                print(
+                    json.dumps({"apiVersion": "v1", "kind": "List", "items": [*world_with_history(300)]}),
+                    file=large,
+                    flush=True,
+                )
                 with served("ui", f"--world={large.name}", "--now=2026-11-30T10:00:00Z") as other:
                     capture(page, other, ["database?name=team-1/db-1", "run?name=team-0/db-0-0"], directory / "large")

@@ -23,8 +23,8 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from benchmarks.console import workload
-from benchmarks.risks import CHAOS, world
+from benchmarks.cost import megabytes
+from benchmarks.synthetic import CHAOS, workload, world
 from harness.fleet import kubeconfig
 from harness.node import Object
 from harness.programs import current
@@ -100,37 +100,38 @@ def churn(server: WatchedServer, objects: list[Object], stopped: threading.Event
 
 class Replica:
     def __init__(self, pid: int, port: int, certificate: str) -> None:
-        self.process = Path(f"/proc/{pid}")
+        self.pid = pid
         context = ssl.create_default_context(cafile=certificate)
         self.connection = http.client.HTTPSConnection("127.0.0.1", port, context=context, timeout=30)
         self.latencies: list[float] = []
 
+    def post(self, path: str, review: Object) -> str:
+        self.connection.request("POST", f"/{path}", json.dumps(review), {"Content-Type": "application/json"})
+        return self.connection.getresponse().read().decode()
+
     def allows_kill(self) -> bool:
         start = time.perf_counter()
-        self.connection.request("POST", "/validate", json.dumps(REVIEW), {"Content-Type": "application/json"})
-        response = json.load(self.connection.getresponse())["response"]
+        response = json.loads(self.post("validate", REVIEW))["response"]
         self.latencies.append(time.perf_counter() - start)
         assert response["allowed"] or "primary" in response["status"]["message"], response
         return bool(response["allowed"])
 
-    def is_ready(self) -> bool:
+    def allows(self, review: Object) -> bool:
         try:
-            return self.allows_kill()
-        except (AssertionError, OSError, ValueError):
+            return bool(json.loads(self.post("validate", review))["response"]["allowed"])
+        except (OSError, ValueError):
             return False
         finally:
             self.connection.close()
 
     def cpu_seconds(self) -> float:
-        fields = (self.process / "stat").read_text().rpartition(")")[2].split()
+        fields = Path(f"/proc/{self.pid}/stat").read_text().rpartition(")")[2].split()
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-    def megabytes(self, field: str) -> float:
-        return int((self.process / "status").read_text().partition(f"{field}:")[2].split()[0]) * 1024 / 1e6
 
 
 @contextmanager
-def served(server: WatchedServer) -> Iterator[Replica]:
+def served(server: WatchedServer, allowed: Object) -> Iterator[Replica]:
+    """Runs a replica, which is ready once it admits a review."""
     with tempfile.TemporaryDirectory() as directory, kubeconfig({"bench": server}) as access:
         certificate = f"{directory}/tls.crt"
         key = f"{directory}/tls.key"
@@ -148,7 +149,7 @@ def served(server: WatchedServer) -> Iterator[Replica]:
         ):
             try:
                 replica = Replica(run.pid, port, certificate)
-                until("the replica to be ready", replica.is_ready, timeout=90, interval=1)
+                until("the replica to be ready", lambda: replica.allows(allowed), timeout=90, interval=1)
                 yield replica
             except Exception:
                 print(log.read_text()[-4000:], file=sys.stderr)
@@ -178,12 +179,12 @@ def measure(databases: int) -> dict[str, float]:
     objects = cluster(databases)
     server = WatchedServer(objects)
     stopped = threading.Event()
-    with served(server) as replica:
+    with served(server, REVIEW) as replica:
         time.sleep(SECONDS * 2 / 3)
         assert any("/leases/" in path for path in server.bodies), "the replica is not the leader"
-        steady = replica.megabytes("VmRSS")
-        startup = replica.megabytes("VmHWM")
-        (replica.process / "clear_refs").write_text("5")
+        steady = megabytes(replica.pid, "VmRSS")
+        startup = megabytes(replica.pid, "VmHWM")
+        Path(f"/proc/{replica.pid}/clear_refs").write_text("5")
         threading.Thread(target=churn, args=[server, objects, stopped], daemon=True).start()
         before = replica.cpu_seconds()
         time.sleep(SECONDS)
@@ -199,7 +200,7 @@ def measure(databases: int) -> dict[str, float]:
             "verdict, 99th percentile (ms)": statistics.quantiles(replica.latencies, n=100)[98] * 1000,
             "memory at rest (MB)": steady,
             "peak at startup (MB)": startup,
-            "peak under churn (MB)": replica.megabytes("VmHWM"),
+            "peak under churn (MB)": megabytes(replica.pid, "VmHWM"),
         }
 
 

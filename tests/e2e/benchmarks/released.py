@@ -4,12 +4,12 @@ The policy asks about the health and the backups of each database. The two binar
 """
 
 import json
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-from benchmarks.risks import CHAOS, NOW, cpu_seconds, world
+from benchmarks.cost import of_command
+from benchmarks.synthetic import CHAOS, NOW, world
 from harness.programs import current
 
 VERDICTS = 10_000
@@ -25,10 +25,7 @@ POLICY = {
 
 def measure(program: Path, directory: str) -> float:
     command = [str(program), "check", "chaos.json", "--world=world.json", "--policy=policy.json", NOW]
-    before = cpu_seconds()
-    result = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
-    assert f"{VERDICTS} read: 0 denied" in result.stdout, result.stdout[-2000:] + result.stderr
-    return cpu_seconds() - before
+    return of_command(command, Path(directory), f"{VERDICTS} read: 0 denied", repeats=1).seconds
 
 
 if __name__ == "__main__":

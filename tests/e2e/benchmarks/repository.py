@@ -1,15 +1,12 @@
-"""Measures the CPU time of `check`: one file among 10,000, ten times the overlays, and ten times the applications."""
+"""Repositories for the benchmark of the gate."""
 
 import json
 import subprocess
-import tempfile
 from pathlib import Path
 
-from benchmarks.risks import CNPG, cpu_seconds
+from benchmarks.synthetic import CNPG
 from harness.node import Object
-from harness.programs import current
 
-APPLICATIONS = 2000
 FLUX = "kustomize.toolkit.fluxcd.io/v1"
 DATABASE: Object = {"apiVersion": CNPG, "kind": "Cluster", "metadata": {"name": "orders"}, "spec": {"instances": 3}}
 CHAOS: Object = {
@@ -25,44 +22,19 @@ def write(path: Path, content: Object) -> None:
     path.write_text("".join(f"{key}: {json.dumps(value)}\n" for key, value in content.items()))
 
 
-def least_cpu(directory: Path, arguments: list[str], repeats: int, expected: str = "/kill ") -> float:
-    command = [str(current()), "check", *arguments]
-    times = []
-    for _ in range(repeats):
-        before = cpu_seconds()
-        result = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
-        times.append(cpu_seconds() - before)
-        assert expected in result.stdout, result.stdout[-2000:] + result.stderr
-    return min(times)
-
-
 def commit(root: Path) -> None:
     identity = ["-c", "user.name=benchmark", "-c", "user.email=benchmark@example.com"]
     for command in [["init", "--quiet"], ["add", "--all"], ["commit", "--quiet", "--message=."]]:
         subprocess.run(["git", *identity, *command], cwd=root, check=True)
 
 
-def one_file(root: Path) -> tuple[float, float]:
-    write(root / "chaos/kill.yaml", CHAOS)
-    alone = least_cpu(root, ["chaos/kill.yaml"], 9)
-    kinds = ["ConfigMap", "Service", "ServiceAccount", "PersistentVolumeClaim"]
-    for index in range(APPLICATIONS):
-        application = root / f"apps/app-{index}"
-        write(application / "kustomization.yaml", {"resources": [f"{kind}.yaml" for kind in kinds]})
-        for kind in kinds:
-            write(application / f"{kind}.yaml", {"apiVersion": "v1", "kind": kind, "metadata": {"name": f"a{index}"}})
-    commit(root)
-    return alone, least_cpu(root, ["chaos/kill.yaml"], 9)
-
-
-def overlays(root: Path, count: int) -> float:
+def overlays(root: Path, count: int) -> None:
     write(root / "base/orders.yaml", DATABASE)
     write(root / "base/kill.yaml", CHAOS)
     write(root / "base/kustomization.yaml", {"resources": ["orders.yaml", "kill.yaml"]})
     for index in range(count):
         overlay = {"namespace": "shop", "resources": ["../../base"], "commonAnnotations": {"site": f"s{index}"}}
         write(root / f"overlays/site-{index}/kustomization.yaml", overlay)
-    return least_cpu(root, ["."], 2)
 
 
 def deployment(replicas: int) -> Object:
@@ -72,7 +44,7 @@ def deployment(replicas: int) -> Object:
     return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": spec}
 
 
-def gate(root: Path, count: int) -> float:
+def applications(root: Path, count: int) -> None:
     """Flux deploys each application, and every fifth has a database. The change removes one of those."""
     service: Object = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "web"}}
     for index in range(count):
@@ -85,20 +57,7 @@ def gate(root: Path, count: int) -> float:
 
         sync: Object = {"apiVersion": FLUX, "kind": "Kustomization", "metadata": {"name": f"app-{index}"}}
         write(root / f"clusters/main/app-{index}.yaml", {**sync, "spec": {"path": f"apps/app-{index}", "prune": True}})
+    write(root / "chaos/kill.yaml", CHAOS)
     commit(root)
 
     (root / "apps/app-0/orders.yaml").unlink()
-    return least_cpu(root, [".", "--base=HEAD"], 3, "DeletionUnconfirmed")
-
-
-if __name__ == "__main__":
-    with tempfile.TemporaryDirectory() as scratch:
-        for label, (few, many) in {
-            "one file, alone and among 10,000": one_file(Path(scratch, "files")),
-            "10 and 100 overlays": (overlays(Path(scratch, "few"), 10), overlays(Path(scratch, "many"), 100)),
-            "a gate on 300 and 3,000 applications": (
-                gate(Path(scratch, "small"), 300),
-                gate(Path(scratch, "large"), 3000),
-            ),
-        }.items():
-            print(f"{label}: {few:.3f} s and {many:.3f} s, {many / few:.2f}x")
