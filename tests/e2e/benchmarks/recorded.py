@@ -72,7 +72,7 @@ def cluster(databases: int, seed: int) -> Iterator[Object]:
         objects = database(system, number)
         objects += synthetic.history(DATABASE, namespace, SYSTEMS[system][0])
         for index in range(draws.randint(1, 9)):
-            objects += synthetic.workload(f"app-{index}", namespace, draws.randint(1, 9), {"app": f"app-{index}"})
+            objects += synthetic.workload(f"app-{index}", namespace, draws.randint(3, 7), {"app": f"app-{index}"})
         if number % 50 == 1:
             objects.append(synthetic.live_delay("app-0-0", namespace, NOW))
 
