@@ -489,8 +489,7 @@ async fn mongodb_gets_its_saved_secrets_back_before_it_starts() {
     objects[0]["spec"]["database"]["operatedBy"] = "PerconaServerMongoDB db".into();
     let output = start(objects).await.run_line("undelete shop/db --yes");
 
-    let steps =
-        ["--force -f shop.db.", "delete secret internal-db-users", "Apply the manifest"];
+    let steps = ["--force -f shop.db.", "delete secret internal-db-users", "Apply the manifest"];
     assert_output(&output, 0, &steps);
     assert!(steps.map(|step| output.out.find(step)).is_sorted(), "{}", output.out);
 }
