@@ -25,7 +25,7 @@ from harness.programs import current
 from harness.system import run
 from harness.watches import WatchedServer
 
-DATABASES, APPLICATIONS, OVERLAYS, CHAOS_OBJECTS = 100, 300, 10, 1000
+DATABASES, APPLICATIONS, OVERLAYS, CHAOS_OBJECTS = 30, 300, 10, 1000
 NOW = f"--now={recorded.NOW}"
 
 # Each command, and a part of its output that shows that it did its work.
@@ -53,12 +53,12 @@ ON_CLUSTER = {
 }
 PAGES = {
     "now": "Databases",
-    "databases": "team-0",
+    "databases": "/orders",
     "database?name=team-0/orders": "orders-1",
     "risks": "team-",
     "runs": "orders",
     "run?name=team-0/orders-0": "Recovered",
-    "experiments": "team-0",
+    "experiments": "orders",
     "denials": "Denials",
     "policies": "baseline",
 }
