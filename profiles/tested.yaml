@@ -68,7 +68,7 @@
   ran: >-
     Every step of the operators' scenario that applies, with node pools.
   notRun: >-
-    ZooKeeper and the entity operator. firebreak sees neither replicas that are out of sync nor lost writes.
+    ZooKeeper and the entity operator. `undelete` while the brokers outlive their Kafka, except on recorded objects. firebreak sees neither replicas that are out of sync nor lost writes.
 - name: etcd-operator
   profiles: [etcd-operator]
   level: Real
