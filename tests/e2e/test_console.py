@@ -260,7 +260,8 @@ def test_denials_are_filtered_and_an_empty_list_says_what_to_do(page: Page, demo
 def test_page_says_when_the_console_has_stopped(page: Page) -> None:
     with served("demo", "--ui") as link:
         visit(page, link)
-        assert page.locator(".stale").evaluate("it => it.getAnimations()[0].effect.getTiming().delay") > 2_000
+        # Every update replaces this element, so it is found and read in one step.
+        assert page.evaluate("document.querySelector('.stale').getAnimations()[0].effect.getTiming().delay") > 2_000
     expect(page.get_by_text("This page no longer updates.")).to_be_visible()
 
 

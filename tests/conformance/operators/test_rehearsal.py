@@ -11,6 +11,8 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
+from pathlib import Path
+from xml.etree import ElementTree
 
 import pytest
 
@@ -23,7 +25,7 @@ from conformance.operators.system import cpu_request
 from conformance.operators.systems.cloudnative_pg import CloudNativePG
 from conformance.operators.systems.crunchy import Crunchy
 from harness import client, programs
-from harness.advice import COMMAND
+from harness.advice import COMMAND, Shell
 from harness.node import Object
 from harness.results import Results
 from harness.system import CommandError, attempt, run, until
@@ -34,6 +36,7 @@ TWIN = re.compile(r"restore-twin[0-9a-f]{8}")
 LEFTOVER_KINDS = "pods,persistentvolumeclaims,services,networkpolicies,jobs,statefulsets"
 # Longer than any restart or switchover of this database.
 HARM_SECONDS = 45
+REPORT_FORMATS = ["html", "md", "json", "xml"]
 REJECT_ALL = ["host all all all reject"]
 
 
@@ -166,6 +169,22 @@ def figure(output: str, name: str) -> str:
     return found[1]
 
 
+def report_options(directory: Path) -> list[str]:
+    return [f"--report={directory}/report.{extension}" for extension in REPORT_FORMATS]
+
+
+def assert_reports_agree(stage: Stage, directory: Path, outcome: str, message: str) -> None:
+    reports = {extension: (directory / f"report.{extension}").read_text() for extension in REPORT_FORMATS}
+    print(reports["md"], reports["xml"], sep="\n")
+    for text in reports.values():
+        assert message in text
+        assert stage.reference in text
+
+    assert json.loads(reports["json"])["run"]["outcome"] == outcome
+    failures = ElementTree.fromstring(reports["xml"]).findall(".//failure")
+    assert bool(failures) == (outcome == "Failed")
+
+
 def wait_for_harm(stage: Stage) -> str:
     """Waits until a member has been down, or the client unserved, for longer than a rollout explains."""
     system = stage.system
@@ -283,15 +302,18 @@ def test_change_that_names_the_archive_does_not_reach_the_twin(stage: Stage) -> 
     assert "Inconclusive (PartlyTried)" in result.stdout
 
 
-def test_setting_that_breaks_only_the_next_start_fails(stage: Stage) -> None:
+def test_setting_that_breaks_only_the_next_start_fails(stage: Stage, tmp_path: Path) -> None:
     # A reload keeps the old range of versions if the new one is empty.
     parameters = {"ssl_min_protocol_version": "TLSv1.3", "ssl_max_protocol_version": "TLSv1.2"}
     section = "postgresql" if isinstance(stage.system, CloudNativePG) else "config"
 
-    result = rehearse(stage, merged(last_applied(stage), {"spec": {section: {"parameters": parameters}}}))
+    manifest = merged(last_applied(stage), {"spec": {section: {"parameters": parameters}}})
+
+    result = rehearse(stage, manifest, *report_options(tmp_path))
     assert result.returncode == 1
     assert "works only until a restart" in result.stdout
     assert "could not set SSL protocol version range" in result.stdout
+    assert_reports_agree(stage, tmp_path, "Failed", "could not set SSL protocol version range")
 
 
 def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:
@@ -325,3 +347,32 @@ def test_printed_command_discards_the_twin_of_a_killed_rehearsal(stage: Stage, s
         assert leftovers(stage)
         [discard] = COMMAND.findall(output)
         run(*stage.cluster.enter, programs.current(), *discard.split()[1:])
+
+
+def test_passed_major_upgrade_prints_the_confirmation_for_the_original(stage: Stage, tmp_path: Path) -> None:
+    """Comes last, because the original cannot go back to its version."""
+    system = stage.system
+    if not isinstance(system, CloudNativePG):
+        pytest.skip("Crunchy upgrades with a PGUpgrade, and not with a change of the manifest")
+
+    # The twin replays the archive, so it lacks the extension once this segment is there.
+    system.sql(system.primary(), "DROP EXTENSION hstore")
+    segment = system.sql(system.primary(), "SELECT pg_walfile_name(pg_switch_wal())")
+    until("the archive", lambda: any(segment in key for key in storage.files(stage.cluster, system.backup_prefix())))
+    after = merged(last_applied(stage), {"spec": {"imageName": NEXT_MAJOR_IMAGE}})
+
+    result = rehearse(stage, after, *report_options(tmp_path))
+    assert result.returncode == 0
+    assert_reports_agree(stage, tmp_path, "Passed", "every member runs with the change")
+
+    # The rehearsal by itself confirms nothing.
+    assert "confirm-version" in system.denial("apply", "--filename=-", stdin=json.dumps(after))
+    rows = stage.acknowledged(since=0)
+    Shell(stage.cluster.enter, tmp_path).follow(result.stdout, containing="confirm-version")
+    system.apply(after)
+
+    def runs_next_version() -> bool:
+        return system.sql(system.primary(), "SHOW server_version").startswith("16.")
+
+    until("the upgrade of the original", runs_next_version, timeout=600, interval=5)
+    stage.assert_stored(rows, stage.settle().members)

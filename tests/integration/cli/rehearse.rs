@@ -133,6 +133,16 @@ async fn change_that_a_twin_cannot_show_is_refused() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn two_manifests_of_one_database_are_refused() {
+    let world = recorded("cloudnative-pg");
+    let items = [4, 5].map(|count| changed(&world, "Cluster", &json!({"instances": count})));
+
+    let output = plan(&world, &json!({"apiVersion": "v1", "kind": "List", "items": items})).await;
+
+    assert_output(&output, 2, &["orders 2 times, expected it once"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn twin_is_refused_if_it_does_not_fit_or_would_be_selected() {
     let in_namespace = |api_version, kind, fields: Value| {
         resource(api_version, kind, &format!("{NAMESPACE}/team"), &fields)

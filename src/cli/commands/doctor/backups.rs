@@ -133,18 +133,34 @@ mod tests {
                 "conditions": [condition("Ready", "True"), condition(PREREQUISITES_MET, met)]}})])
     }
 
+    /// Returns a cluster with the copy that a restore with this ID has created.
+    fn with_copy(id: &str, hours_ago: i64) -> Observation {
+        let created = Observation::with([]).now - jiff::SignedDuration::from_hours(hours_ago);
+        Observation::with([
+            json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "spec": {"instances": 1},
+            "metadata": {"name": format!("restore-{}", &id[..12]), "namespace": "shop", "creationTimestamp": created,
+                "labels": {"firebreak.dev/restore-drill": id}, "annotations": {"firebreak.dev/restored-from": "db"}}}),
+        ])
+    }
+
     #[test]
-    fn only_an_old_copy_is_listed() {
-        let copy = |created: &str| {
-            Observation::with([
-                json!({"apiVersion": "postgresql.cnpg.io/v1", "kind": "Cluster", "spec": {"instances": 1},
-                "metadata": {"name": "restore-0123456789ab", "namespace": "shop", "creationTimestamp": created,
-                    "labels": {"firebreak.dev/restore-drill": "0123456789abcdef"}, "annotations": {"firebreak.dev/restored-from": "db"}}}),
-            ])
-        };
-        let old = copy("1960-01-01T00:00:00Z");
+    fn copy_is_listed_after_three_days() {
+        let id = "0123456789abcdef";
+        assert!(check_copies(&with_copy(id, 71)).is_empty());
+
+        let old = with_copy(id, 73);
+        old.assert_finds(Check::Backups, Status::Warning, "is a restored copy");
         old.assert_finds(Check::Backups, Status::Warning, "shop/restore-0123456789ab --discard");
-        assert!(check_copies(&copy(&old.now.to_string())).is_empty());
+    }
+
+    #[test]
+    fn twin_is_listed_after_six_hours() {
+        let id = "twin0123456789ab";
+        assert!(check_copies(&with_copy(id, 5)).is_empty());
+
+        let old = with_copy(id, 7);
+        old.assert_finds(Check::Backups, Status::Warning, "is the twin of a rehearsal");
+        old.assert_finds(Check::Backups, Status::Warning, "shop/restore-twin01234567 --discard");
     }
 
     #[test]

@@ -114,6 +114,9 @@ fn choose<'o>(
             "the file has no manifest of {}, no chaos object and no {KIND}",
             named.map_or("a live database".to_owned(), ToString::to_string)
         ),
+        [first, ..] if found.iter().all(|object| object.reference() == first.reference()) => {
+            bail!("the file has {} {} times, expected it once", first.reference(), found.len())
+        }
         _ => bail!(
             "the file has {}, expected one; split the file, or name one of several databases",
             short_list(found.iter().map(|object| object.reference().to_string()))
