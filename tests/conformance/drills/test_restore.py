@@ -35,6 +35,9 @@ INSERT INTO events (note) SELECT md5(n::text) FROM generate_series(1, 1000) AS n
 """
 # PostgreSQL logs a sequence some values ahead, so a restore may skip those.
 EVENTS = "SELECT tableoid::regclass, *, (SELECT last_value >= id FROM events_id_seq) FROM events ORDER BY id"
+ENABLED_WORKERS = (
+    "SELECT (SELECT count(*) FROM pg_subscription WHERE subenabled) + (SELECT count(*) FROM cron.job WHERE active)"
+)
 
 
 class Original(Source):
@@ -144,6 +147,21 @@ def bring_back(shell: Shell, output: str, table: str, exit_code: int = 0) -> str
     return shell.run(f"{printed(output, '--table').replace('TABLE', table)} --yes", exit_code)
 
 
+def create_new_database(original: Original, shell: Shell, command: str) -> str:
+    """Runs the command, and first stops the subscription and the jobs of the original if it says so."""
+    if original.sql(ENABLED_WORKERS) != "0":
+        refusal = shell.run(f"{command} --yes", exit_code=1)
+        assert command.split("--new-database ")[1].split()[0] not in original.namespace.kubectl(
+            "get", original.operator.resource
+        )
+        shell.follow(refusal, "kubectl exec")
+        assert original.sql(ENABLED_WORKERS) == "0"
+
+    output = shell.run(f"{command} --yes")
+    assert "The original runs none now" in output
+    return output
+
+
 def drop_and_restore_table(original: Original, shell: Shell) -> tuple[int, str]:
     """Follows the printed steps. Returns the time before the drop, and the output of the restore."""
     assert "can be restored to any time" in shell.run(original.restore)
@@ -190,7 +208,8 @@ def test_dropped_table_comes_back_by_the_printed_steps(original: Original, shell
 
 def test_printed_new_database_is_guarded_and_backed_up(original: Original, shell: Shell) -> None:
     moment, output = drop_and_restore_table(original, shell)
-    output = shell.run(f"{printed(output, '--new-database')} --yes")
+    assert original.sql(ENABLED_WORKERS) == "3"
+    output = create_new_database(original, shell, printed(output, "--new-database"))
     # A Service with two primaries would send some of the next writes to the new database.
     written = len(original.writes())
     until("more writes", lambda: len(original.writes()) > written + 20)
@@ -252,7 +271,7 @@ def test_new_database_after_latest_has_the_rows_of_the_copy(original: Original, 
 
     shell.follow(output, "pg_switch_wal")
     command = printed(output, "--new-database")
-    shell.run(f"{command} --yes")
+    create_new_database(original, shell, command)
     new = command.split("--new-database ")[1].split()[0]
     assert original.rows(new) == rows
     original.assert_has_every_write()

@@ -16,7 +16,7 @@ from conformance.drills.library.databases import MySQL
 from conformance.drills.library.stack import SIZED
 from conformance.drills.replicated import CLUSTERS, Replicated
 from conformance.drills.source import OPERATORS, ROWS, Operator
-from conformance.drills.test_restore import Original, bring_back, printed
+from conformance.drills.test_restore import Original, bring_back, create_new_database, printed
 from harness import images
 from harness.advice import Shell
 from harness.node import Node
@@ -137,7 +137,7 @@ def test_team_follows_each_step_after_a_failover_of_crunchy(bare: Cluster, tmp_p
     assert original.sql(count) == str(ROWS + 1)
     shell.follow(output, "--discard")
     original.assert_no_copy()
-    shell.follow(shell.run(f"{printed(output, '--new-database')} --yes"), "kubectl get")
+    shell.follow(create_new_database(original, shell, printed(output, "--new-database")), "kubectl get")
     assert original.psql("source-restored", "-Atc", count, "source") == str(ROWS + 1)
     backups = f"firebreak backups {namespace.name}/source-restored"
     until("its first backup", lambda: shell.attempt(backups).returncode == 0, timeout=180, interval=5)

@@ -1,13 +1,14 @@
 //! `firebreak restore`: creates a copy of a database as it was, beside the original.
 //!
 //! `recover` plans and decides, and this command reads the cluster for it and carries out its steps. `original` reads the
-//! database, `reach` and `plan_text` say what can and will be done, and `follow` creates the objects and waits. `tables`,
-//! `next_steps` and `drill` go on from there, and `discard` deletes a copy. Only `tables` writes to the original.
+//! database, `reach`, `workers` and `plan_text` say what can and will be done, and `follow` creates the objects and waits.
+//! `tables`, `next_steps` and `drill` go on from there, and `discard` deletes a copy. Only `tables` writes to the original.
 
 mod target;
 pub(super) mod server;
 pub(super) mod original;
 mod reach;
+mod workers;
 pub(super) mod plan_text;
 mod discard;
 pub(super) mod follow;
@@ -30,7 +31,7 @@ use crate::cli::inputs::live::LiveClusterArgs;
 use crate::cli::inputs::session::{Session, Stop, parse_database, with_namespace};
 use crate::cli::terminal::Outcome;
 use crate::model::inventory::{Inventory, is_scratch_name};
-use crate::recover::plan::{Purpose, Request, plan};
+use crate::recover::plan::{Plan, Purpose, Request, plan};
 use crate::recover::target::Target;
 use follow::{earlier_run, require_own_name};
 use original::Original;
@@ -171,7 +172,7 @@ impl Restorer<'_, '_> {
         let earlier_run = earlier_run(&original, &plan, &request.origin())?;
         match &earlier_run {
             Some(note) => description.push(note.clone()),
-            None => description.extend(Box::pin(self.check_archive(&original, &mut plan)).await?),
+            None => description.extend(Box::pin(self.ask_original(&original, &mut plan)).await?),
         }
 
         let description = description.join("\n");
@@ -209,6 +210,22 @@ impl Restorer<'_, '_> {
             }
             Err(failure) => bail!(Stop(Box::pin(self.give_up(&original, &plan, &failure)).await?)),
         }
+    }
+
+    /// Checks what only the original's server knows, and returns the lines that this adds to the plan.
+    async fn ask_original(
+        &self,
+        original: &Original<'_>,
+        plan: &mut Plan,
+    ) -> anyhow::Result<Vec<String>> {
+        let workers = async {
+            if self.args.new_database.is_none() {
+                return Ok(None);
+            }
+            self.check_workers(original).await.map(Some)
+        };
+        let (archive, workers) = tokio::join!(self.check_archive(original, plan), workers);
+        Ok(archive?.into_iter().chain(workers?).collect())
     }
 
     pub(super) fn request<'q>(&'q self, original: &'q Original<'_>, target: Target) -> Request<'q> {

@@ -96,10 +96,6 @@ impl Restorer<'_, '_> {
                 lines.push("The original has no schedule of backups, so it gets one backup, and no schedule either.".to_owned());
             }
             lines.extend(plan.differences.iter().cloned());
-            lines.push(
-                "Its subscriptions and scheduled jobs run, so stop those of the original first."
-                    .to_owned(),
-            );
         } else if let Isolation::NotInForce(cause) = &plan.manifests.isolation {
             lines.push(format!("No NetworkPolicy isolates it: {cause}."));
         }
