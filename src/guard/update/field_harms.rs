@@ -35,10 +35,11 @@ impl Subject<'_> {
         }
         let mut harms = self.of_claims(fields);
 
-        // Any change may be the repair of a database that is down.
+        // Any change may be the repair of a database that is down. It may also be a mistake, so it gets a warning.
         if self.running.is_some_and(Affected::is_down) {
-            for meaning in [Meaning::Version, Meaning::Fixed, Meaning::DataName] {
-                fields.replace(meaning, Meaning::Setting);
+            fields.sort_versions_of_a_repair();
+            for meaning in [Meaning::Fixed, Meaning::DataName] {
+                fields.replace(meaning, Meaning::Unchecked);
             }
             return harms;
         }

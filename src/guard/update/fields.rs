@@ -8,7 +8,7 @@ use super::change::Affected;
 use super::harm::Harm;
 use crate::base::changes::{self, ChangedField, Step, describe, resolve};
 use crate::base::object::{Object, short_list};
-use crate::model::inventory::{DataLayout, Meaning, UpdateTable, by_image};
+use crate::model::inventory::{DataLayout, Image, Meaning, UpdateTable, Version, by_image};
 
 /// The lists whose first container may be the server. Others have only its helpers.
 const MAIN_CONTAINERS: &str = "containers";
@@ -138,6 +138,21 @@ impl<'a> Fields<'a> {
             Some(Meaning::Unchecked)
         } else {
             Some(Meaning::Setting)
+        }
+    }
+
+    /// Sorts the changed versions of a database that is down. An older server is a rollback, and at worst refuses the
+    /// data. A newer one may convert it for good, and nothing shows which version last worked.
+    pub(super) fn sort_versions_of_a_repair(&mut self) {
+        let version_in = |value| match Image::of_value(value) {
+            Some(image) => image.version(),
+            None => Version::of_value(value),
+        };
+
+        for field in self.with(Meaning::Version) {
+            let versions = version_in(field.changed.old).zip(version_in(field.changed.new));
+            let is_rollback = versions.is_some_and(|(old, new)| new <= old);
+            field.meaning = if is_rollback { Meaning::Setting } else { Meaning::Unchecked };
         }
     }
 

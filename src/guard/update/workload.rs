@@ -92,14 +92,17 @@ impl<'r, 'c> Rollout<'r, 'c> {
             fields.replace(Meaning::Mount, Meaning::Judged);
         } else {
             harms.extend(self.of_image());
-            if self.before.is_kept_in(self.after) || self.affected.is_down() || self.is_way_back() {
+            if self.before.is_kept_in(self.after) || self.is_way_back() {
                 fields.replace(Meaning::Mount, Meaning::Setting);
+            } else if self.affected.is_down() {
+                fields.replace(Meaning::Mount, Meaning::Unchecked);
             }
         }
-        fields.replace(
-            Meaning::Version,
-            if self.affected.is_down() { Meaning::Setting } else { Meaning::Judged },
-        );
+        if self.affected.is_down() {
+            fields.sort_versions_of_a_repair();
+        } else {
+            fields.replace(Meaning::Version, Meaning::Judged);
+        }
 
         if rolls_by_itself(self.new) && scale::replicas(self.change).1 > 0 {
             if has_data {

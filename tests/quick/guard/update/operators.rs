@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::same_world::{declared, example};
-use super::{assert_silent, assert_warned, guarded, scale};
+use super::{assert_silent, assert_warned, down, guarded, scale};
 use crate::guard::deletion::world::{CNPG, assert_denied, by, in_shop, judge, request};
 use crate::support::objects::{annotated, merged};
 use crate::support::world::World;
@@ -37,6 +37,19 @@ fn cnpg() -> World {
 
 fn update(spec: &Value) -> firebreak::guard::judge::Verdict {
     cnpg().update("Cluster", "orders", &json!({"spec": spec}))
+}
+
+#[test]
+fn cluster_that_is_down_gets_a_warning_for_a_newer_version_only() {
+    let members = ["orders-1", "orders-2", "orders-3"];
+    let world = members.into_iter().fold(cnpg(), |world, pod| world.with("Pod", pod, &down()));
+    let move_to = |version: &str| {
+        let image = format!("ghcr.io/cloudnative-pg/postgresql:{version}");
+        world.update("Cluster", "orders", &json!({"spec": {"imageName": image}}))
+    };
+
+    assert_warned(&move_to("17.2"), "spec.imageName, which firebreak has not checked");
+    assert_silent(&move_to("15.8"));
 }
 
 #[test]

@@ -140,6 +140,15 @@ fn image_that_cannot_read_the_data_is_denied() {
 }
 
 #[test]
+fn newer_version_for_a_database_that_is_down_is_admitted_as_not_checked() {
+    let world = stateful_set("postgresql", "postgres:15", 1).with("Pod", "db-0", &down());
+
+    let verdict = world.update("StatefulSet", "db", &image("postgres:17"));
+
+    assert_warned(&verdict, "image, which firebreak has not checked");
+}
+
+#[test]
 fn rollback_of_a_bad_update_is_silent() {
     let upgraded = |replicas| {
         stateful_set("mongodb", "mongo:7.0", replicas).with(
