@@ -83,6 +83,12 @@ impl ClusterCache {
         self.store.count(group, kind).max(referenced)
     }
 
+    /// Whether a kind has been listed, and has no objects.
+    pub(crate) fn is_known_to_be_empty(&self, group: &str, kind: &str) -> bool {
+        let is_listed = self.store.objects.get(group).is_some_and(|kinds| kinds.contains_key(kind));
+        is_listed && self.list_error(group, kind).is_none() && self.count(group, kind) == 0
+    }
+
     /// Marks a served kind as not listable, with the reason, or as listable again with `None`.
     pub fn set_list_error(&mut self, group: &str, kind: &str, error: Option<String>) {
         self.unlistable.set(group, kind, error);

@@ -81,7 +81,10 @@ impl Updater {
         rejects: impl Fn(&Claim, &Inventory) -> bool,
     ) -> Inventory {
         let changes = take(&mut self.changes);
-        let previous = self.state.take().filter(|state| !state.is_uneven);
+        // Which kinds and tools the cluster lacks is read only by a whole build.
+        let previous = self.state.take().filter(|state| {
+            !state.is_uneven && state.inventory.resources.unlistable == cluster.unlistable
+        });
         // Without Node objects, the nodes are inferred from the pods of all namespaces.
         if cluster.store.nodes.is_empty() {
             let inventory = cluster.inventory();
