@@ -1,5 +1,7 @@
 //! Parses stored ExperimentRuns and SanctionedExperiments into the types of the run state machine.
 
+use std::sync::Arc;
+
 use jiff::Timestamp;
 use kube::Client;
 use serde::de::DeserializeOwned;
@@ -64,8 +66,8 @@ pub(crate) fn chaos_object_ref(it: &ChaosObject) -> ObjectRef {
 /// An ExperimentRun as stored in the API server.
 #[derive(Debug, Clone)]
 pub(crate) struct StoredRun {
-    /// The raw object.
-    pub(crate) object: Object,
+    /// The raw object. It is large, so the cache that it comes from shares it.
+    pub(crate) object: Arc<Object>,
     /// The parsed spec.
     pub(crate) spec: ExperimentRunSpec,
     /// The parsed status.
@@ -79,7 +81,8 @@ pub(crate) fn exemptions_of(status: &ExperimentRunStatus) -> impl Iterator<Item 
 
 impl StoredRun {
     /// Parses an ExperimentRun.
-    pub(crate) fn read(object: Object) -> Result<Self, String> {
+    pub(crate) fn read(object: impl Into<Arc<Object>>) -> Result<Self, String> {
+        let object = object.into();
         let status = object.value().get("status").filter(|it| !it.is_null());
         let spec = object.value().get("spec");
         let fallback = |error| spec.and_then(parse_target_only).ok_or(error);

@@ -5,13 +5,12 @@ use serde_json::Value;
 use super::observation::Observation;
 use super::report::{Check, Finding, Status};
 use crate::cel::functions::approximate_quantity;
-use crate::model::inventory::ClusterCache;
 
 /// The peak of a replica, in KiB, as `docs/reference/performance.md` derives it.
 const BASE: usize = 64 * 1024;
 const PER_POD: usize = 4;
-/// For a database resource, a backup or any other object that is cached in full.
-const PER_FULL_OBJECT: usize = 12;
+/// For each KiB of JSON of an object that is cached in full, such as a database resource, a backup or a run.
+const PER_JSON_KIB: usize = 16;
 
 /// The suggested amounts are multiples of this many MiB.
 const STEP: usize = 128;
@@ -19,22 +18,27 @@ const STEP: usize = 128;
 pub(super) fn check(observed: &Observation) -> Option<Finding> {
     let resources = &observed.deployment.as_ref()?.value()["spec"]["template"]["spec"]["containers"]
         [0]["resources"];
-    compare(resources, Size::of(&observed.cluster))
+    compare(resources, Size::of(observed))
 }
 
 #[derive(Clone, Copy)]
 struct Size {
     pods: usize,
-    full_objects: usize,
+    /// Of the objects that are cached in full.
+    json_kib: usize,
 }
 
 impl Size {
-    fn of(cluster: &ClusterCache) -> Self {
-        Self { pods: cluster.count("", "Pod"), full_objects: cluster.full_objects().count() }
+    fn of(observed: &Observation) -> Self {
+        let cluster = &observed.cluster;
+        let watched: usize =
+            cluster.full_objects().map(|object| object.value().to_string().len()).sum();
+        let json_kib = (watched + observed.stored.json_bytes).div_ceil(1024);
+        Self { pods: cluster.count("", "Pod"), json_kib }
     }
 
     fn mebibytes(self) -> usize {
-        (BASE + self.pods * PER_POD + self.full_objects * PER_FULL_OBJECT).div_ceil(1024)
+        (BASE + self.pods * PER_POD + self.json_kib * PER_JSON_KIB).div_ceil(1024)
     }
 }
 
@@ -56,8 +60,9 @@ fn compare(resources: &Value, size: Size) -> Option<Finding> {
     let request = needed.next_multiple_of(STEP);
     let limit = (needed + needed / 2).next_multiple_of(STEP);
     let message = format!(
-        "a replica may need about {needed}Mi for {} pods and {} other objects, and its memory {bound} is {given}Mi",
-        size.pods, size.full_objects
+        "a replica may need about {needed}Mi for {} pods and {}Mi of database resources, backups and runs, and its memory {bound} is {given}Mi",
+        size.pods,
+        size.json_kib.div_ceil(1024)
     );
     Some(Check::Memory.finding(Status::Warning, message).fix(format!(
         "set the chart values resources.requests.memory={request}Mi and resources.limits.memory={limit}Mi, or the same in the Deployment"
@@ -80,10 +85,10 @@ mod tests {
         .unwrap()
         .value;
         let default = &values["resources"];
-        assert_eq!(compare(default, Size { pods: 50_000, full_objects: 10_000 }), None);
+        assert_eq!(compare(default, Size { pods: 50_000, json_kib: 15 * 1024 }), None);
         let most = (512 * 1024 - BASE) / PER_POD;
-        assert_eq!(compare(default, Size { pods: most, full_objects: 0 }), None);
-        let larger = Size { pods: most + 1, full_objects: 0 };
+        assert_eq!(compare(default, Size { pods: most, json_kib: 0 }), None);
+        let larger = Size { pods: most + 1, json_kib: 0 };
         assert!(
             compare(&json!({"limits": {"memory": "66M"}}), larger)
                 .unwrap()
@@ -94,5 +99,14 @@ mod tests {
         let fix = compare(default, larger).unwrap().fix.unwrap();
         assert!(fix.plain().contains("resources.limits.memory=896Mi"), "{fix:?}");
         assert_eq!(compare(&json!({"limits": {"memory": "896Mi"}}), larger), None);
+    }
+
+    #[test]
+    fn runs_count_for_the_memory() {
+        let mut observed = Observation::with([]);
+        let without_runs = Size::of(&observed).mebibytes();
+
+        observed.stored.json_bytes = 40 << 20;
+        assert_eq!(Size::of(&observed).mebibytes(), without_runs + 640);
     }
 }

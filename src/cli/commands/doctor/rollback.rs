@@ -70,6 +70,8 @@ impl Release {
 pub(super) struct StoredObjects {
     objects: Vec<Object>,
     errors: Vec<String>,
+    /// The size of all of them as JSON, with the closed runs.
+    pub(super) json_bytes: usize,
 }
 
 /// Lists the objects of [`KINDS`], without closed runs, which no controller acts on.
@@ -89,12 +91,14 @@ pub(super) async fn list(client: &Client) -> StoredObjects {
     let mut stored = StoredObjects::default();
     for listed in join_all(lists).await {
         match listed {
-            Ok(items) => stored.objects.extend(
-                items
-                    .iter()
-                    .filter(|item| item.data["status"]["phase"] != "Closed")
-                    .filter_map(|item| Object::new(serde_json::to_value(item).ok()?).ok()),
-            ),
+            Ok(items) => {
+                for value in items.iter().flat_map(serde_json::to_value) {
+                    stored.json_bytes += value.to_string().len();
+                    if value["status"]["phase"] != "Closed" {
+                        stored.objects.extend(Object::new(value));
+                    }
+                }
+            }
             Err(error) => stored.errors.push(error),
         }
     }
@@ -410,7 +414,7 @@ mod tests {
         let list: Value = serde_json::from_str(&text.unwrap()).unwrap();
         let items = list["items"].as_array().unwrap().iter();
         let objects = items.map(|item| Object::new(item.clone()).unwrap()).collect();
-        let stored = StoredObjects { objects, errors: Vec::new() };
+        let stored = StoredObjects { objects, ..StoredObjects::default() };
 
         let release = previous_release();
         assert_eq!(check(&stored, &release), [nothing_found(&release.version)]);
@@ -419,6 +423,7 @@ mod tests {
     #[test]
     fn obstacle_is_a_problem_and_list_error_is_not_verified() {
         let stored = StoredObjects {
+            json_bytes: 0,
             objects: vec![object(POLICY, &json!({"onBreach": "Abort"}))],
             errors: vec!["experimentruns is forbidden".to_owned()],
         };

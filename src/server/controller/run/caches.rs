@@ -102,7 +102,7 @@ impl RunCaches {
             let known = before.remove(&uid).filter(|it| Arc::ptr_eq(&it.0, &object));
             let entry = known.unwrap_or_else(|| {
                 let name = object.reference().to_string();
-                let run = StoredRun::read(Object::clone(&object));
+                let run = StoredRun::read(Arc::clone(&object));
                 let run = run.inspect_err(|error| {
                     tracing::error!(name, error, "failed to parse ExperimentRun");
                 });

@@ -29,7 +29,7 @@ impl NativeFault {
         Some(Self {
             spec: native.clone(),
             experiment: native::experiment(native, run.reference(), victims),
-            request: Request::create(run.clone(), User::named(account)),
+            request: Request::create(run.as_ref().clone(), User::named(account)),
         })
     }
 

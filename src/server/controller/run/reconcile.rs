@@ -251,7 +251,7 @@ impl Scheduler {
             return Ok(false);
         };
         self.skew.record(&written, (self.now)());
-        loaded.stored.object = written;
+        loaded.stored.object = written.into();
         loaded.run.status = step.status.clone();
         loaded.stored.status = step.status.clone();
         Ok(true)
