@@ -1,6 +1,6 @@
 # Minimal firebreak image: one static binary, no shell, and a numeric non-root user.
 #
-#   docker build --tag firebreak:0.6.0 .
+#   docker build --tag firebreak:0.7.0 .
 #
 # `make image` builds an image with the same contents without Docker. The build stage's base image
 # is pinned by version. When you publish an image, pin it by digest as well:

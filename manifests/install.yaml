@@ -16163,7 +16163,7 @@ spec:
               app.kubernetes.io/name: firebreak
       containers:
         - name: firebreak
-          image: firebreak:0.6.0
+          image: firebreak:0.7.0
           imagePullPolicy: IfNotPresent
           args:
             - serve

@@ -98,7 +98,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: firebreak
-          image: firebreak:0.6.0
+          image: firebreak:0.7.0
           args: [check, /chaos, --kubeconfig, /access/kubeconfig]
           securityContext:
             allowPrivilegeEscalation: false

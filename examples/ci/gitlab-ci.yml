@@ -4,7 +4,7 @@ chaos:
   stage: test
   # Any image with a shell, Git and the firebreak binary, and kustomize and Helm if you use them.
   # `make image` builds a static binary.
-  image: registry.example.com/tools/firebreak:0.6.0
+  image: registry.example.com/tools/firebreak:0.7.0
   variables:
     GIT_DEPTH: "0"
     BASE: $CI_MERGE_REQUEST_DIFF_BASE_SHA
