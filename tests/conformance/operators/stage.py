@@ -15,7 +15,7 @@ from conformance.cluster import S3, Cluster
 from conformance.drills import storage
 from conformance.operators import snapshot
 from conformance.operators.database import NAME, SIZE, View
-from conformance.operators.system import Limit, Request, System, cpu_request
+from conformance.operators.system import CREDENTIALS, Limit, Request, System, cpu_request
 from harness import client
 from harness.node import Object
 from harness.system import E2E, REPOSITORY, attempt, until
@@ -25,7 +25,6 @@ NODE = "node-0"
 # A volume is used only once, and some members have two.
 VOLUMES = 24
 CLIENT = "client"
-CREDENTIALS = "backup-credentials"
 # Covers a readiness probe that fails three times, and the operator's next look.
 AGREEMENT_SECONDS = 90
 

@@ -11,6 +11,9 @@ from conformance.cluster import Cluster
 from conformance.operators.database import NAME, SIZE, Database, View
 from harness.node import Node, Object
 
+# The Secret with the key of the backups' bucket.
+CREDENTIALS = "backup-credentials"
+
 # The arguments of kubectl, without the namespace.
 Request = list[str]
 

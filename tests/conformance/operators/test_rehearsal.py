@@ -4,6 +4,7 @@ Each change is first rehearsed, and then applied to the original. The witnesses 
 its archive and the audit log.
 """
 
+import html
 import json
 import re
 import subprocess
@@ -176,13 +177,13 @@ def report_options(directory: Path) -> list[str]:
 def assert_reports_agree(stage: Stage, directory: Path, outcome: str, message: str) -> None:
     reports = {extension: (directory / f"report.{extension}").read_text() for extension in REPORT_FORMATS}
     print(reports["md"], reports["xml"], sep="\n")
-    for text in reports.values():
-        assert message in text
-        assert stage.reference in text
-
+    assert all(stage.reference in html.unescape(text) for text in reports.values())
+    assert all(message in reports[extension] for extension in ("html", "md", "json"))
     assert json.loads(reports["json"])["run"]["outcome"] == outcome
+
+    # JUnit has a message only for a failure.
     failures = ElementTree.fromstring(reports["xml"]).findall(".//failure")
-    assert bool(failures) == (outcome == "Failed")
+    assert [message in (failure.text or "") for failure in failures] == ([True] if outcome == "Failed" else [])
 
 
 def wait_for_harm(stage: Stage) -> str:
@@ -291,8 +292,11 @@ def test_forbidden_chaos(stage: Stage, results: Results, fault: str) -> None:
 def test_change_that_names_the_archive_does_not_reach_the_twin(stage: Stage) -> None:
     live = stage.system.get(stage.system.resource, NAME)["spec"]
     if isinstance(stage.system, CloudNativePG):
-        store = live["backup"]["barmanObjectStore"] | {"serverName": NAME}
-        patch: Object = {"backup": {"barmanObjectStore": store}, "postgresql": {"parameters": {"work_mem": "3MB"}}}
+        patch: Object = {"postgresql": {"parameters": {"work_mem": "3MB"}}}
+        if "plugins" in live:
+            patch["plugins"] = [merged(live["plugins"][0], {"parameters": {"serverName": NAME}})]
+        else:
+            patch["backup"] = {"barmanObjectStore": live["backup"]["barmanObjectStore"] | {"serverName": NAME}}
     else:
         settings = merged(live["backups"], {"pgbackrest": {"global": {"archive-timeout": "70"}}})
         patch = {"backups": settings, "config": {"parameters": {"work_mem": "3MB"}}}
@@ -305,9 +309,10 @@ def test_change_that_names_the_archive_does_not_reach_the_twin(stage: Stage) -> 
 def test_setting_that_breaks_only_the_next_start_fails(stage: Stage, tmp_path: Path) -> None:
     # A reload keeps the old range of versions if the new one is empty.
     parameters = {"ssl_min_protocol_version": "TLSv1.3", "ssl_max_protocol_version": "TLSv1.2"}
-    section = "postgresql" if isinstance(stage.system, CloudNativePG) else "config"
-
-    manifest = merged(last_applied(stage), {"spec": {section: {"parameters": parameters}}})
+    settings = {"postgresql": {"parameters": parameters}}
+    # Crunchy's CRD rejects these parameters in `config`.
+    spec = settings if isinstance(stage.system, CloudNativePG) else patroni(settings)
+    manifest = merged(last_applied(stage), {"spec": spec})
 
     result = rehearse(stage, manifest, *report_options(tmp_path))
     assert result.returncode == 1

@@ -4,10 +4,10 @@ import json
 from datetime import UTC, datetime
 from typing import ClassVar
 
-from conformance.cluster import CLOUDNATIVE_PG
+from conformance.cluster import CLOUDNATIVE_PG, S3
 from conformance.operators.database import NAME, SIZE
 from conformance.operators.postgres import Postgres
-from conformance.operators.system import Request, cpu_request, from_secret
+from conformance.operators.system import CREDENTIALS, Request, cpu_request, from_secret
 from harness.node import Object
 
 
@@ -24,6 +24,19 @@ class CloudNativePG(Postgres):
     service = f"{NAME}-rw"
     database = user = "app"
     replication_user = "streaming_replica"
+
+    def prepare(self) -> None:
+        """With the Barman Cloud plugin, the defaults use that and not the in-tree store. It needs an ObjectStore."""
+        if not self.cluster.get("crd", "objectstores.barmancloud.cnpg.io"):
+            return
+        keys = {"accessKeyId": "AWS_ACCESS_KEY_ID", "secretAccessKey": "AWS_SECRET_ACCESS_KEY"}
+        configuration = {
+            "destinationPath": f"s3://backups/{self.namespace}",
+            "endpointURL": f"http://s3.{S3}.svc.cluster.local:8333",
+            "s3Credentials": {field: {"name": CREDENTIALS, "key": key} for field, key in keys.items()},
+        }
+        head = {"apiVersion": "barmancloud.cnpg.io/v1", "kind": "ObjectStore", "metadata": {"name": "store"}}
+        self.apply(head | {"spec": {"configuration": configuration, "retentionPolicy": "7d"}})
 
     def manifest(self) -> Object:
         spec = {
