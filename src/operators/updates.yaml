@@ -90,12 +90,16 @@
     - spec.instances.*.tablespaceVolumes.*.dataVolumeClaimSpec
   dataNames: &crunchy-names [spec.instances.*.tablespaceVolumes.*.name]
   judged: [spec.paused|shutdown, spec.instances.*.name]
-  harmless: [spec.metadata|imagePullPolicy|monitoring|instrumentation|userInterface|databaseInitSQL|dataSource]
+  harmless: [spec.metadata|imagePullPolicy|userInterface|dataSource]
   settings:
+    # These add containers to the members.
+    - spec.monitoring|instrumentation
     - spec.backups|config|patroni|proxy|service|replicaService|users|customTLSSecret|customReplicationTLSSecret
     - spec.imagePullSecrets|disableDefaultPodScheduling|openshift|supplementalGroups
     - spec.instances.*.sidecars.replicaCertCopy
   unchecked:
+    # The operator runs this script as soon as it is added, also in a database that has data.
+    - spec.databaseInitSQL
     - spec.dataSource.volumes
     - spec.config.parameters.fsync|full_page_writes|default_transaction_read_only
     - spec.patroni.dynamicConfiguration.postgresql.parameters.fsync|full_page_writes|default_transaction_read_only
@@ -115,12 +119,13 @@
   claims: *crunchy-claims
   dataNames: *crunchy-names
   judged: [spec.pause|unmanaged]
-  harmless: [spec.metadata|imagePullPolicy|databaseInitSQL|dataSource]
+  harmless: [spec.metadata|imagePullPolicy|dataSource]
   settings:
     - spec.backups|config|patroni|proxy|expose|exposeReplicas|users|autoCreateUserSchema|secrets|tls|extensions|pmm
     - spec.crVersion|imagePullSecrets|initContainer|openshift
     - spec.instances.*.initContainer
   unchecked:
+    - spec.databaseInitSQL
     - spec.dataSource.volumes
     - spec.instances.*.name
     - spec.config.parameters.fsync|full_page_writes|default_transaction_read_only
@@ -188,8 +193,9 @@
 - kind: InnoDBCluster.mysql.oracle.com
   version: [spec.version]
   claims: [spec.datadirVolumeClaimTemplate]
-  harmless: [spec.podAnnotations|podLabels|imagePullPolicy|initDB|metrics|logs]
+  harmless: [spec.podAnnotations|podLabels|imagePullPolicy|initDB]
   settings:
+    - spec.metrics|logs
     - spec.mycnf|router|service|backupProfiles|backupSchedules|datadirPermissions|imagePullSecrets|serviceAccountName|tls*
   rules:
     - fields: [spec.router.instances]

@@ -363,7 +363,12 @@ pub(crate) fn inventory(manifest_set: &ManifestSet, origin: Origin) -> Inventory
 
 /// Returns what the server records about a drill that failed. Earlier releases recorded nothing.
 fn restore_test_of_failed_drill(object: &Object) -> Option<Object> {
-    let run = object.is(GROUP, "ExperimentRun").then(|| StoredRun::read(object.clone()))?.ok()?;
+    // A snapshot can have thousands of runs, and few of them are worth parsing.
+    if !object.is(GROUP, "ExperimentRun") || object.value()["status"]["outcome"] != "Failed" {
+        return None;
+    }
+
+    let run = StoredRun::read(object.clone()).ok()?;
     let reference = object.reference();
     let record = serde_json::json!({"apiVersion": reference.api_version(), "kind": RESTORE_TEST,
         "metadata": {"name": reference.name, "namespace": reference.namespace},
@@ -377,17 +382,19 @@ fn inventory_with_profiles(
     profiles: &[Object],
 ) -> Inventory {
     let objects = manifest_set.manifests.iter().map(|it| &it.object);
-    let failed_drills = objects.clone().filter_map(restore_test_of_failed_drill);
-    let objects = objects.filter(|it| is_cluster_state(it)).chain(profiles).cloned();
-    let objects = objects.chain(failed_drills);
+    let failed_drills: Vec<Object> =
+        objects.clone().filter_map(restore_test_of_failed_drill).collect();
+    let objects = objects.filter(|it| is_cluster_state(it)).chain(profiles).chain(&failed_drills);
     match origin {
-        Origin::Manifests => Inventory::from_objects(&objects.collect::<Vec<_>>(), origin),
+        Origin::Manifests => Inventory::from_objects(&objects.cloned().collect::<Vec<_>>(), origin),
         Origin::Recorded => {
             let mut cluster = ClusterCache::default();
             for (group, kind) in &manifest_set.none {
                 cluster.replace_kind(group, kind, ClusterCache::default());
             }
-            objects.for_each(|object| cluster.put(object));
+            for object in objects {
+                cluster.put_borrowed(object);
+            }
             // A Pod without a status is a manifest, and says nothing about the pods of workloads.
             let mut objects = manifest_set.manifests.iter().map(|manifest| &manifest.object);
             if objects.any(|object| {

@@ -29,10 +29,9 @@ pub(crate) struct Change {
     /// The merge patch for the twin's spec.
     pub(crate) patch: Value,
     pub(crate) tried: Vec<String>,
-    /// The changed fields that the twin does not take, and that are not known to be harmless.
+    /// The changed fields whose effect the twin cannot show. A rehearsal vouches for none of them, even if the guard on
+    /// updates takes them for harmless.
     pub(crate) left_out: Vec<String>,
-    /// Those that are known to be harmless.
-    pub(crate) harmless: Vec<String>,
     /// The names and values of the parameters that it sets.
     pub(crate) parameters: Vec<(String, String)>,
 }
@@ -117,12 +116,15 @@ impl Change {
             patch: with_marker(patch, &(twin.marker)()),
             tried: Vec::new(),
             left_out: changed_instructions(of_original),
-            harmless: Vec::new(),
             parameters: Vec::new(),
         };
 
         for field in changes::of_spec(of_original.before, of_original.after) {
             let name = changes::describe(&field.path);
+            if table.is_some_and(|table| is_only_for_new_claims(&field, of_original, table)) {
+                change.left_out.push(name);
+                continue;
+            }
             if twin.takes(&name) && of_twin.differ_at(&field.path) {
                 change.parameters.extend(parameter_in(&field));
                 change.tried.push(name);
@@ -131,16 +133,8 @@ impl Change {
 
             let is_default = |of: &Value| resolve(of, &field.path) == field.old;
             let stays = field.new.is_null() && (is_default(defaults) || is_default(of_twin.after));
-            let is_harmless = table
-                .and_then(|table| table.classify(&field.path))
-                .is_some_and(|classified| classified.meaning == Meaning::Harmless);
-            // An annotation of the pods can bring a sidecar, and a label that they cannot have stops the operator.
-            let is_of_pods = field.path.contains(&Step::Field("annotations"))
-                || field.path.contains(&Step::Field("labels"));
-            match (stays, is_harmless && !is_of_pods) {
-                (true, _) => {}
-                (false, true) => change.harmless.push(name),
-                (false, false) => change.left_out.push(name),
+            if !stays {
+                change.left_out.push(name);
             }
         }
 
@@ -148,6 +142,23 @@ impl Change {
         change.left_out.dedup();
         change
     }
+}
+
+/// Whether a field changes a volume that the members already have, in anything but its size. A claim is immutable apart
+/// from that, so the change first shows when a member is added or replaced.
+fn is_only_for_new_claims(
+    field: &ChangedField<'_>,
+    resource: Versions<'_>,
+    table: &UpdateTable,
+) -> bool {
+    let Some(classified) = table.classify(&field.path) else { return false };
+    if classified.meaning != Meaning::Claim {
+        return false;
+    }
+
+    let claim_path = &field.path[..classified.closeness.steps];
+    let is_size = field.path.last().is_some_and(|step| ["size", "storage"].contains(&step.text()));
+    !is_size && !resolve(resource.before, claim_path).is_null()
 }
 
 /// Returns the changed annotations with which a resource tells its operator to pause, fence or restart it.

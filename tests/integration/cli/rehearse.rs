@@ -112,12 +112,52 @@ async fn every_changed_field_that_is_not_tried_is_named() {
     let output = plan(&world, &merged(changed(&world, "Cluster", &change), &hibernation)).await;
 
     let expected = [
-        "cannot try the annotation cnpg.io/hibernation, spec.inheritedMetadata.annotations.inject,",
+        "cannot try the annotation cnpg.io/hibernation, spec.description,",
+        "spec.inheritedMetadata.annotations.inject,",
         "spec.inheritedMetadata.labels.team",
         "so the rehearsal cannot pass",
-        "leaves out spec.description, which",
     ];
     assert_output(&output, 0, &expected);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn script_sidecar_or_source_that_the_twin_lacks_keeps_a_rehearsal_from_passing() {
+    let world = recorded("crunchy");
+    let parameter = json!({"config": {"parameters": {"work_mem": "9MB"}}});
+
+    for (change, field) in [
+        (json!({"databaseInitSQL": {"name": "seed", "key": "seed.sql"}}), "spec.databaseInitSQL"),
+        (
+            json!({"monitoring": {"pgmonitor": {"exporter": {"image": "absent"}}}}),
+            "spec.monitoring",
+        ),
+        (json!({"dataSource": {"postgresCluster": {"repoName": "repo1"}}}), "spec.dataSource"),
+    ] {
+        let manifest = changed(&world, "PostgresCluster", &merged(change, &parameter));
+        let expected = [&format!("A twin cannot try {field}"), "so the rehearsal cannot pass"];
+        assert_output(&plan(&world, &manifest).await, 0, &expected);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn twin_tries_a_larger_or_an_added_volume_but_no_other_class_for_one_that_exists() {
+    let world = recorded("cloudnative-pg");
+    for (change, code, expected) in [
+        (json!({"storage": {"size": "2Gi"}}), 0, "try the change of spec.storage.size on"),
+        (
+            json!({"walStorage": {"size": "1Gi", "storageClass": "fast"}}),
+            0,
+            "try the change of spec.walStorage.size, spec.walStorage.storageClass on",
+        ),
+        (json!({"storage": {"storageClass": "absent"}}), 1, "cannot try spec.storage.storageClass"),
+    ] {
+        assert_output(&plan(&world, &changed(&world, "Cluster", &change)).await, code, &[expected]);
+    }
+
+    let world = recorded("crunchy");
+    let mut manifest = changed(&world, "PostgresCluster", &json!({}));
+    manifest["spec"]["instances"][0]["dataVolumeClaimSpec"]["storageClassName"] = "absent".into();
+    assert_output(&plan(&world, &manifest).await, 1, &["cannot try", "storageClassName"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

@@ -130,7 +130,7 @@ impl PlannedChange {
                     subject.database
                 ),
                 fields => format!(
-                    "A twin is cut off from the original's surroundings, so it cannot try {}.",
+                    "A twin cannot try {}, and the file changes nothing else.",
                     short_list(fields)
                 ),
             }));
@@ -200,7 +200,7 @@ impl<'p> Planned<'p> {
         match &self.work {
             Work::Change(planned) if !planned.change.left_out.is_empty() => {
                 self.limits.push(format!(
-                    "It does not take the change of {}.",
+                    "It does not show the effect of {}.",
                     planned.change.left_out.join(", ")
                 ));
             }
@@ -212,11 +212,18 @@ impl<'p> Planned<'p> {
             }
             Work::Change(_) | Work::Fault(_) => {}
         }
-        if !self.subject.unused.is_empty() {
-            let names =
-                short_list(self.subject.unused.iter().map(|object| object.reference().to_string()));
-            self.limits.push(format!("It does not get the file's other objects: {names}."));
+        self.limits.extend(self.other_objects());
+    }
+
+    /// Returns a sentence about the objects of the file that are not tried, if there are any.
+    fn other_objects(&self) -> Option<String> {
+        let unused = &self.subject.unused;
+        if unused.is_empty() {
+            return None;
         }
+
+        let names = short_list(unused.iter().map(|object| object.reference().to_string()));
+        Some(format!("The twin does not get the file's other objects: {names}."))
     }
 
     async fn require_room(
@@ -316,14 +323,7 @@ impl<'p> Planned<'p> {
                 planned.change.left_out.join(", ")
             ));
         }
-        if let Work::Change(planned) = &self.work
-            && !planned.change.harmless.is_empty()
-        {
-            lines.push(format!(
-                "It leaves out {}, which firebreak knows to be harmless.",
-                planned.change.harmless.join(", ")
-            ));
-        }
+        lines.extend(self.other_objects());
         if let Isolation::NotInForce(cause) = &self.plan.manifests.isolation {
             lines.push(format!("No NetworkPolicy isolates it: {cause}."));
         }
