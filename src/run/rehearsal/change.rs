@@ -10,6 +10,12 @@ use crate::recover::fields::{items, merged};
 use crate::recover::postgres::LIBRARIES;
 use crate::recover::twin::Twin;
 
+/// Fields that a twin takes, but that also act on something which it lacks.
+const PARTLY_SHOWN: [(&[&str], &str); 2] = [
+    (&["env", "envFrom"], "on backups and the archive"),
+    (&["authentication", "ldap", "pg_hba", "pg_ident"], "on clients with other addresses or users"),
+];
+
 /// A resource before and after a change.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct Versions<'v> {
@@ -43,7 +49,13 @@ pub(crate) fn applied(live: &Object, manifest: &Object) -> Object {
     let wanted = &manifest.value()["spec"];
     remove_dropped(&mut resource["spec"], &written_fields(live), wanted);
 
-    let metadata = json!({"annotations": manifest.value()["metadata"].get("annotations").unwrap_or(&json!({}))});
+    let mut metadata = json!({});
+    for name in ["annotations", "finalizers", "labels", "ownerReferences"] {
+        let value = &manifest.value()["metadata"][name];
+        if !value.is_null() {
+            metadata[name] = value.clone();
+        }
+    }
     live.with_value(merged(resource, &json!({"metadata": metadata, "spec": wanted})))
 }
 
@@ -115,7 +127,7 @@ impl Change {
         let mut change = Self {
             patch: with_marker(patch, &(twin.marker)()),
             tried: Vec::new(),
-            left_out: changed_instructions(of_original),
+            left_out: changed_metadata(of_original),
             parameters: Vec::new(),
         };
 
@@ -125,8 +137,9 @@ impl Change {
                 change.left_out.push(name);
                 continue;
             }
-            if twin.takes(&name) && of_twin.differ_at(&field.path) {
+            if twin.takes(&name) && of_twin.differ_at(path_in_twin(&field.path)) {
                 change.parameters.extend(parameter_in(&field));
+                change.left_out.extend(unshown_effect(&field));
                 change.tried.push(name);
                 continue;
             }
@@ -161,17 +174,54 @@ fn is_only_for_new_claims(
     !is_size && !resolve(resource.before, claim_path).is_null()
 }
 
-/// Returns the changed annotations with which a resource tells its operator to pause, fence or restart it.
-fn changed_instructions(resource: Versions<'_>) -> Vec<String> {
+/// A twin has the class of a volume in another field of the same claim.
+fn path_in_twin<'p, 's>(path: &'p [Step<'s>]) -> &'p [Step<'s>] {
+    match path {
+        [claim @ .., Step::Field("storageClass")] => claim,
+        _ => path,
+    }
+}
+
+/// Names the effect of a field that the twin cannot show, although it takes that field.
+fn unshown_effect(field: &ChangedField<'_>) -> Option<String> {
+    for (names, effect) in PARTLY_SHOWN {
+        if let Some(position) = field.path.iter().position(|step| names.contains(&step.text())) {
+            let name = changes::describe(&field.path[..=position]);
+            return Some(format!("the effect of {name} {effect}"));
+        }
+    }
+    None
+}
+
+/// Returns the changes of a resource's own metadata that act on the database: its owners and finalizers, and the labels
+/// and annotations that its operator or firebreak reads, as to pause it or to turn off its backups.
+fn changed_metadata(resource: Versions<'_>) -> Vec<String> {
     let (group, _) = group_version(resource.before["apiVersion"].as_str().unwrap_or_default());
     let domain = group.split_once('.').map_or(group, |(_, domain)| domain);
-    let [before, after] =
-        [resource.before, resource.after].map(|version| &version["metadata"]["annotations"]);
+    let [before, after] = [resource.before, resource.after].map(|version| &version["metadata"]);
+    let is_instruction = |key: &str| {
+        // A confirmation only admits the update that is being rehearsed.
+        let is_for_firebreak =
+            key.starts_with("firebreak.dev/") && !key.starts_with("firebreak.dev/confirm-");
+        key.contains(domain) || key == RESTARTED_AT || is_for_firebreak
+    };
 
-    let keys = after.as_object().into_iter().flat_map(Map::keys);
-    keys.filter(|key| (key.contains(domain) || *key == RESTARTED_AT) && before[key] != after[key])
-        .map(|key| format!("the annotation {key}"))
-        .collect()
+    let mut changed = Vec::new();
+    for (section, word) in [("annotations", "annotation"), ("labels", "label")] {
+        for (key, value) in after[section].as_object().into_iter().flatten() {
+            if is_instruction(key) && before[section][key] != *value {
+                changed.push(format!("the {word} {key}"));
+            }
+        }
+    }
+
+    for section in ["finalizers", "ownerReferences"] {
+        let is_new = |entry: &Value| items(&before[section]).all(|present| present != entry);
+        if items(&after[section]).any(is_new) {
+            changed.push(format!("metadata.{section}"));
+        }
+    }
+    changed
 }
 
 /// Adds one merge patch to another. Merging them would drop the nulls that remove fields.

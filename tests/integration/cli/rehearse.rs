@@ -140,6 +140,39 @@ async fn script_sidecar_or_source_that_the_twin_lacks_keeps_a_rehearsal_from_pas
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn change_whose_effect_lies_partly_outside_the_twin_cannot_pass() {
+    let world = recorded("cloudnative-pg");
+    let parameter = json!({"postgresql": {"parameters": {"work_mem": "9MB"}}});
+    let manifest = changed(&world, "Cluster", &parameter);
+    let owner = json!({"apiVersion": "v1", "kind": "ConfigMap", "name": "absent", "uid": "1"});
+
+    for (change, unshown) in [
+        (
+            json!({"spec": {"env": [{"name": "AWS_PROFILE", "value": "prod"}]}}),
+            "the effect of spec.env on backups and the archive",
+        ),
+        (
+            json!({"spec": {"postgresql": {"pg_hba": ["host app app 192.0.2.0/24 reject"]}}}),
+            "the effect of spec.postgresql.pg_hba on clients with other addresses",
+        ),
+        (
+            json!({"metadata": {"annotations": {"firebreak.dev/backup-defaults": "ignore"}}}),
+            "the annotation firebreak.dev/backup-defaults",
+        ),
+        (json!({"metadata": {"ownerReferences": [owner]}}), "metadata.ownerReferences"),
+    ] {
+        let output = plan(&world, &merged(manifest.clone(), &change)).await;
+        assert_output(&output, 0, &[&format!("A twin cannot try {unshown}"), "cannot pass"]);
+    }
+
+    let of_deployer = json!({"metadata": {"labels": {"helm.sh/chart": "orders-2.0.0"},
+        "annotations": {"firebreak.dev/confirm-version": "16"}}});
+    let output = plan(&world, &merged(manifest, &of_deployer)).await;
+    assert_output(&output, 0, &["try the change of spec.postgresql.parameters.work_mem"]);
+    assert!(!output.out.contains("cannot pass"), "{}", output.out);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn twin_tries_a_larger_or_an_added_volume_but_no_other_class_for_one_that_exists() {
     let world = recorded("cloudnative-pg");
     for (change, code, expected) in [

@@ -199,10 +199,7 @@ impl<'p> Planned<'p> {
 
         match &self.work {
             Work::Change(planned) if !planned.change.left_out.is_empty() => {
-                self.limits.push(format!(
-                    "It does not show the effect of {}.",
-                    planned.change.left_out.join(", ")
-                ));
+                self.limits.push(format!("It cannot try {}.", planned.change.left_out.join(", ")));
             }
             Work::Fault(fault) if fault.other_pods > 0 => {
                 self.limits.push(format!(
