@@ -283,7 +283,7 @@ mod tests {
         let mut of_job = run("PodChaos", &json!({}));
         let recorded = of_job.status.chaos_object.as_mut().unwrap();
         (recorded.api_version, recorded.kind) = ("batch/v1".to_owned(), "Job".to_owned());
-        recorded.object = job.clone().into();
+        recorded.object = job.clone();
         // The API server adds defaults for omitted fields.
         job["spec"]["suspend"] = json!(false);
         job["spec"]["limits"] = json!({"cpu": "1"});
