@@ -10,7 +10,7 @@ use crate::cel::functions::approximate_quantity;
 const BASE: usize = 64 * 1024;
 const PER_POD: usize = 4;
 /// For each KiB of JSON of an object that is cached in full, such as a database resource, a backup or a run.
-const PER_JSON_KIB: usize = 16;
+const PER_JSON_KIB: usize = 20;
 
 /// The suggested amounts are multiples of this many MiB.
 const STEP: usize = 128;
@@ -85,7 +85,7 @@ mod tests {
         .unwrap()
         .value;
         let default = &values["resources"];
-        assert_eq!(compare(default, Size { pods: 50_000, json_kib: 15 * 1024 }), None);
+        assert_eq!(compare(default, Size { pods: 50_000, json_kib: 12 * 1024 }), None);
         let most = (512 * 1024 - BASE) / PER_POD;
         assert_eq!(compare(default, Size { pods: most, json_kib: 0 }), None);
         let larger = Size { pods: most + 1, json_kib: 0 };
@@ -107,6 +107,6 @@ mod tests {
         let without_runs = Size::of(&observed).mebibytes();
 
         observed.stored.json_bytes = 40 << 20;
-        assert_eq!(Size::of(&observed).mebibytes(), without_runs + 640);
+        assert_eq!(Size::of(&observed).mebibytes(), without_runs + 800);
     }
 }
