@@ -30,6 +30,13 @@ pub(crate) struct ChangedField<'v> {
     pub(crate) new: &'v Value,
 }
 
+impl ChangedField<'_> {
+    /// Whether a field of a volume's claim is its size. Operators use either name.
+    pub(crate) fn is_size_of_claim(&self) -> bool {
+        self.path.last().is_some_and(|step| ["size", "storage"].contains(&step.text()))
+    }
+}
+
 impl<'v> Step<'v> {
     pub(crate) fn text(self) -> &'v str {
         match self {

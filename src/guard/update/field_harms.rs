@@ -84,8 +84,7 @@ impl Subject<'_> {
             }
 
             let path = &field.changed.path;
-            let is_size =
-                path.last().is_some_and(|step| ["size", "storage"].contains(&step.text()));
+            let is_size = field.changed.is_size_of_claim();
             let sizes = quantity_bytes(field.changed.old).zip(quantity_bytes(field.changed.new));
             let is_incidental = path[field.depth..]
                 .iter()

@@ -1,20 +1,20 @@
 //! What a changed manifest would do to a live resource, and which part of that its twin can try.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Map, Value, json};
 
+use super::unshown;
 use crate::base::changes::{self, ChangedField, Step, resolve};
 use crate::base::object::{LAST_APPLIED, Object, group_version};
 use crate::guard::update::RESTARTED_AT;
 use crate::model::inventory::{Meaning, UpdateTable};
-use crate::recover::fields::{items, merged};
+use crate::recover::fields::{items, merged, pick};
 use crate::recover::postgres::LIBRARIES;
 use crate::recover::twin::Twin;
 
-/// Fields that a twin takes, but that also act on something which it lacks.
-const PARTLY_SHOWN: [(&[&str], &str); 2] = [
-    (&["env", "envFrom"], "on backups and the archive"),
-    (&["authentication", "ldap", "pg_hba", "pg_ident"], "on clients with other addresses or users"),
-];
+/// The parts of a resource's own metadata that a manifest sets.
+const METADATA_SECTIONS: [&str; 4] = ["annotations", "finalizers", "labels", "ownerReferences"];
 
 /// A resource before and after a change.
 #[derive(Debug, Clone, Copy)]
@@ -46,30 +46,27 @@ pub(crate) struct Change {
 /// deployer has written it. The others are defaults, or belong to someone else.
 pub(crate) fn applied(live: &Object, manifest: &Object) -> Object {
     let mut resource = live.value().clone();
-    let wanted = &manifest.value()["spec"];
-    remove_dropped(&mut resource["spec"], &written_fields(live), wanted);
+    let (written, wanted) = (written_fields(live), manifest.value());
+    remove_dropped(&mut resource["spec"], &written["spec"], &wanted["spec"]);
 
-    let mut metadata = json!({});
-    for name in ["annotations", "finalizers", "labels", "ownerReferences"] {
-        let value = &manifest.value()["metadata"][name];
-        if !value.is_null() {
-            metadata[name] = value.clone();
-        }
-    }
-    live.with_value(merged(resource, &json!({"metadata": metadata, "spec": wanted})))
+    let metadata = pick(&wanted["metadata"], &METADATA_SECTIONS);
+    let written_metadata = pick(&written["metadata"], &METADATA_SECTIONS);
+    remove_dropped(&mut resource["metadata"], &written_metadata, &metadata);
+
+    live.with_value(merged(resource, &json!({"metadata": metadata, "spec": wanted["spec"]})))
 }
 
-/// Returns a value with the shape of the spec that was last deployed.
+/// Returns a value with the shape of the manifest that was last deployed.
 fn written_fields(live: &Object) -> Value {
     let last_applied = live.annotation(LAST_APPLIED).and_then(|text| text.parse::<Value>().ok());
-    if let Some(mut manifest) = last_applied.filter(Value::is_object) {
-        return manifest["spec"].take();
+    if let Some(manifest) = last_applied.filter(Value::is_object) {
+        return manifest;
     }
 
-    // The deployer is the manager with the most fields. The others have patched a few.
+    // The deployer is the manager with the most fields of the spec. The others have patched a few.
     items(&live.value()["metadata"]["managedFields"])
-        .map(|entry| without_prefixes(&entry["fieldsV1"]["f:spec"]))
-        .max_by_key(|fields| fields.to_string().len())
+        .map(|entry| without_prefixes(&entry["fieldsV1"]))
+        .max_by_key(|fields| fields["spec"].to_string().len())
         .unwrap_or_default()
 }
 
@@ -139,7 +136,7 @@ impl Change {
             }
             if twin.takes(&name) && of_twin.differ_at(path_in_twin(&field.path)) {
                 change.parameters.extend(parameter_in(&field));
-                change.left_out.extend(unshown_effect(&field));
+                change.left_out.extend(unshown::effect_of(&field));
                 change.tried.push(name);
                 continue;
             }
@@ -170,8 +167,7 @@ fn is_only_for_new_claims(
     }
 
     let claim_path = &field.path[..classified.closeness.steps];
-    let is_size = field.path.last().is_some_and(|step| ["size", "storage"].contains(&step.text()));
-    !is_size && !resolve(resource.before, claim_path).is_null()
+    !field.is_size_of_claim() && !resolve(resource.before, claim_path).is_null()
 }
 
 /// A twin has the class of a volume in another field of the same claim.
@@ -180,17 +176,6 @@ fn path_in_twin<'p, 's>(path: &'p [Step<'s>]) -> &'p [Step<'s>] {
         [claim @ .., Step::Field("storageClass")] => claim,
         _ => path,
     }
-}
-
-/// Names the effect of a field that the twin cannot show, although it takes that field.
-fn unshown_effect(field: &ChangedField<'_>) -> Option<String> {
-    for (names, effect) in PARTLY_SHOWN {
-        if let Some(position) = field.path.iter().position(|step| names.contains(&step.text())) {
-            let name = changes::describe(&field.path[..=position]);
-            return Some(format!("the effect of {name} {effect}"));
-        }
-    }
-    None
 }
 
 /// Returns the changes of a resource's own metadata that act on the database: its owners and finalizers, and the labels
@@ -208,16 +193,16 @@ fn changed_metadata(resource: Versions<'_>) -> Vec<String> {
 
     let mut changed = Vec::new();
     for (section, word) in [("annotations", "annotation"), ("labels", "label")] {
-        for (key, value) in after[section].as_object().into_iter().flatten() {
-            if is_instruction(key) && before[section][key] != *value {
+        let maps = [before, after].into_iter().filter_map(|version| version[section].as_object());
+        for key in maps.flat_map(Map::keys).collect::<BTreeSet<_>>() {
+            if is_instruction(key) && before[section][key] != after[section][key] {
                 changed.push(format!("the {word} {key}"));
             }
         }
     }
 
     for section in ["finalizers", "ownerReferences"] {
-        let is_new = |entry: &Value| items(&before[section]).all(|present| present != entry);
-        if items(&after[section]).any(is_new) {
+        if !items(&before[section]).eq(items(&after[section])) {
             changed.push(format!("metadata.{section}"));
         }
     }
@@ -252,7 +237,7 @@ mod tests {
 
     fn resource(metadata: &Value, spec: &Value) -> Object {
         let metadata = merged(json!({"name": "orders"}), metadata);
-        Object::new(json!({"apiVersion": "a/v1", "kind": "A", "metadata": metadata, "spec": spec}))
+        Object::new(json!({"apiVersion": "db.example.com/v1", "kind": "A", "metadata": metadata, "spec": spec}))
             .unwrap()
     }
 
@@ -273,6 +258,23 @@ mod tests {
             let after = applied(&resource(&metadata, &live), &manifest);
             let expected = json!({"image": "default", "size": 5, "parameters": {"default": "2"}});
             assert_eq!(after.value()["spec"], expected, "{metadata}");
+        }
+    }
+
+    #[test]
+    fn metadata_that_a_manifest_drops_counts_only_if_its_deployer_wrote_it() {
+        let own = json!({"annotations": {"firebreak.dev/backup-defaults": "ignore"}, "finalizers": ["team/keep"]});
+        let written = json!({"metadata": own}).to_string();
+        let of_others = json!({"annotations": {LAST_APPLIED: written}, "labels": {"firebreak.dev/protect": "true"}});
+        let live = resource(&merged(own.clone(), &of_others), &json!({}));
+
+        for (metadata, expected) in [
+            (own, &[][..]),
+            (json!({}), &["the annotation firebreak.dev/backup-defaults", "metadata.finalizers"]),
+        ] {
+            let after = applied(&live, &resource(&metadata, &json!({})));
+            let versions = Versions { before: live.value(), after: after.value() };
+            assert_eq!(changed_metadata(versions), expected);
         }
     }
 

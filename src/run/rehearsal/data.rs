@@ -20,6 +20,7 @@ pub(crate) const CONTENT_QUERY: &str = "SELECT json_build_object(
     'tables', (SELECT count(*) FROM pg_tables WHERE schemaname NOT IN ('information_schema', 'pg_catalog') AND schemaname !~ '^pg_temp'),
     'extensions', (SELECT json_agg(extname) FROM pg_extension),
     'missing', (SELECT json_agg(extname) FROM pg_extension WHERE extname NOT IN (SELECT name FROM pg_available_extensions)),
+    'libraries', (SELECT json_agg(file) FROM pg_config, pg_ls_dir(setting) AS file WHERE name = 'PKGLIBDIR'),
     'hasOtherCollation', CASE WHEN current_setting('server_version_num')::int >= 150000 THEN query_to_xml(
         'SELECT 1 FROM pg_database WHERE datname = current_database() AND datcollversion <> pg_database_collation_actual_version(oid)',
         false, true, '')::text <> '' END)";
@@ -73,6 +74,26 @@ pub(crate) fn damage(before: &Content, after: &Content) -> Option<Conclusion> {
     None
 }
 
+/// Returns the failure for a library that the original preloads, and that only the old image has. The twin does not load
+/// every library, so it starts without one that the original would miss.
+pub(crate) fn lost_library(
+    before: &Content,
+    after: &Content,
+    preloaded: &[&str],
+) -> Option<Conclusion> {
+    let has_file = |content: &Content, library: &str| {
+        let wanted = format!("{}.so", library.trim_end_matches(".so"));
+        content.values().any(|database| items(&database["libraries"]).any(|file| *file == wanted))
+    };
+
+    let library =
+        preloaded.iter().find(|library| has_file(before, library) && !has_file(after, library))?;
+    let message = format!(
+        "the new image lacks the library {library}, without which the original would not start"
+    );
+    Some(Conclusion::failed("ExtensionMissing", &message))
+}
+
 /// Counts the acknowledged writes that any member lacks.
 pub(crate) fn writes(attempts: &[Attempt], rows_of_members: &[BTreeSet<u64>]) -> WritesStatus {
     let acknowledged: Vec<&Attempt> =
@@ -114,6 +135,16 @@ mod tests {
         ] {
             assert_eq!(damage(&before, &after).map(|found| found.reason), reason, "{after:?}");
         }
+    }
+
+    #[test]
+    fn new_image_must_have_the_libraries_that_the_twin_does_not_load() {
+        let before = content(json!({"libraries": ["pg_cron.so", "pgaudit.so", "unused.so"]}));
+        let after = content(json!({"libraries": ["pgaudit.so"]}));
+
+        assert_eq!(lost_library(&before, &after, &["pgaudit", "elsewhere"]), None);
+        let failure = lost_library(&before, &after, &["pgaudit", "pg_cron"]).unwrap();
+        assert!(failure.message.contains("lacks the library pg_cron"), "{failure:?}");
     }
 
     #[test]

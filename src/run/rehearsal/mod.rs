@@ -6,6 +6,7 @@
 pub(crate) mod change;
 pub(crate) mod fault;
 pub(crate) mod room;
+mod unshown;
 pub(crate) mod client;
 pub(crate) mod server_log;
 pub(crate) mod obstacles;

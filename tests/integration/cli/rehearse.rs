@@ -160,6 +160,10 @@ async fn change_whose_effect_lies_partly_outside_the_twin_cannot_pass() {
             "the annotation firebreak.dev/backup-defaults",
         ),
         (json!({"metadata": {"ownerReferences": [owner]}}), "metadata.ownerReferences"),
+        (
+            json!({"spec": {"postgresql": {"parameters": {"wal_level": "replica"}}}}),
+            "the effect of a lower wal_level on the original's replication slots",
+        ),
     ] {
         let output = plan(&world, &merged(manifest.clone(), &change)).await;
         assert_output(&output, 0, &[&format!("A twin cannot try {unshown}"), "cannot pass"]);
@@ -203,6 +207,15 @@ async fn change_that_a_twin_cannot_show_is_refused() {
     ] {
         assert_output(&plan(&world, &changed(&world, "Cluster", &change)).await, 1, &[cause]);
     }
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn manifest_with_a_version_that_is_not_served_is_refused() {
+    let world = recorded("cloudnative-pg");
+    let mut manifest = changed(&world, "Cluster", &json!({"instances": 4}));
+    manifest["apiVersion"] = "postgresql.cnpg.io/v2".into();
+
+    assert_output(&plan(&world, &manifest).await, 1, &["does not serve postgresql.cnpg.io/v2"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

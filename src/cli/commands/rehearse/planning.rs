@@ -91,6 +91,26 @@ async fn as_stored(restorer: &Restorer<'_, '_>, plan: &Plan) -> Result<Object, A
     restorer.session.client.create(&plan.manifests.objects[0], true).await
 }
 
+/// The twin has the API version in which the original was read, so it would not notice a manifest that cannot be applied.
+async fn require_served_version(
+    restorer: &Restorer<'_, '_>,
+    live: &Object,
+    manifest: &Object,
+) -> anyhow::Result<()> {
+    let wanted = manifest.reference();
+    if wanted.version == live.reference().version
+        || restorer.session.client.get(wanted).await?.is_some()
+    {
+        return Ok(());
+    }
+
+    Err(refusal(format!(
+        "The API server does not serve {}. The database has {}.",
+        wanted.api_version(),
+        live.reference().api_version()
+    )))
+}
+
 impl PlannedChange {
     async fn new(
         restorer: &Restorer<'_, '_>,
@@ -100,6 +120,7 @@ impl PlannedChange {
         plan: &Plan,
     ) -> anyhow::Result<Self> {
         let (twin, inventory) = (subject.twin, original.inventory);
+        require_served_version(restorer, live, manifest).await?;
         let resource = applied(live, manifest);
         let changed_plan = plan_twin(restorer, original, Some(resource.value()))?;
 

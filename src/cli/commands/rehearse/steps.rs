@@ -73,9 +73,17 @@ pub(super) async fn rehearse(
 
     watch.say("checking the data")?;
     let members = latest.members(planned.subject.twin);
-    if let Some(damage) = data::damage(&before, &content(watch, members[0]).await?) {
+    let after = content(watch, members[0]).await?;
+    if let Some(damage) = data::damage(&before, &after) {
         return Ok(damage);
     }
+    if let Work::Change(change) = &planned.work {
+        let preloaded = (planned.subject.twin.libraries)(&change.resource.value()["spec"]);
+        if let Some(failure) = data::lost_library(&before, &after, &preloaded) {
+            return Ok(failure);
+        }
+    }
+
     compare_rows(watch, &members, record).await?;
     Ok(record.conclude(planned, before.len()))
 }
