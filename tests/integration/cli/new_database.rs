@@ -4,8 +4,9 @@ use firebreak::base::yaml;
 use serde_json::{Value, json};
 
 use super::restore::{TO, cnpg, in_shop, start, start_restored};
-use crate::support::fake_api::{Action, LiveCluster, Reply};
+use crate::support::fake_api::{Action, FakeApi, LiveCluster, Reply};
 use crate::support::shop::assert_output;
+use crate::support::world::World;
 
 const CNPG: &str = "postgresql.cnpg.io/v1";
 
@@ -142,4 +143,18 @@ async fn it_gets_a_backup_if_the_original_has_no_schedule() {
     );
     let spec = json!({"cluster": {"name": "next"}, "method": "barmanObjectStore"});
     assert_eq!(cluster.find("/backups/next-after-")["spec"], spec);
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn it_is_refused_if_a_running_original_cannot_be_asked_for_its_subscriptions() {
+    let world = World::load("tests/data/operators/cloudnative-pg/backed-up.yaml");
+    let cluster = LiveCluster::start(FakeApi::new(&world)).await;
+    let command = "restore scenario-cloudnative-pg/orders --to=latest --new-database=next";
+
+    let refused = cluster.run_line(&format!("{command} --yes"));
+    assert_output(&refused, 1, &["could not be asked for its subscriptions", "--dry-run"]);
+
+    let planned = cluster.run_line(&format!("{command} --dry-run"));
+    assert_output(&planned, 0, &["Whether the original runs them too is unknown", "name: next"]);
+    assert_eq!(cluster.writes(), []);
 }

@@ -49,6 +49,18 @@ fn not_asked(cause: &str) -> String {
     )
 }
 
+fn refusal_without_answer(original: &Original<'_>, error: &anyhow::Error) -> anyhow::Error {
+    Stop(vec![
+        format!(
+            "{} is running, but it could not be asked for its subscriptions and jobs of pg_cron, which a new database would start too: {error}",
+            original.database.group
+        ),
+        "Run this command again once it answers. If you know that it has none, --dry-run prints the manifests of the new database, which you can apply yourself. A copy, without --new-database, starts nothing.".to_owned(),
+        "Nothing was changed.".to_owned(),
+    ])
+    .into()
+}
+
 impl Restorer<'_, '_> {
     /// Refuses a new database while the original subscribes or runs jobs. Returns a line for the plan.
     pub(super) async fn check_workers(&self, original: &Original<'_>) -> anyhow::Result<String> {
@@ -58,7 +70,9 @@ impl Restorer<'_, '_> {
         };
         let statements = match self.statements_that_stop_workers(&primary).await {
             Ok(statements) => statements,
-            Err(error) => return Ok(not_asked(&error.to_string())),
+            // A dry run starts nothing, and is the way on for a user who may not run commands in pods.
+            Err(error) if self.args.dry_run => return Ok(not_asked(&error.to_string())),
+            Err(error) => return Err(refusal_without_answer(original, &error)),
         };
         if statements.is_empty() {
             return Ok("It starts the subscriptions and the jobs of pg_cron that were enabled at that time. The original runs none now.".to_owned());
