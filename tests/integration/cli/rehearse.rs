@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use crate::support::command::{CommandOutput, TempDir};
-use crate::support::fake_api::{FakeApi, LiveCluster};
+use crate::support::fake_api::{Action, FakeApi, LiveCluster, Reply};
 use crate::support::objects::{merged, resource};
 use crate::support::shop::assert_output;
 use crate::support::world::World;
@@ -18,7 +18,10 @@ fn recorded(system: &str) -> World {
 
 /// Plans the rehearsal of a manifest, and checks that this has written nothing.
 async fn plan(world: &World, manifest: &Value) -> CommandOutput {
-    let cluster = LiveCluster::start(FakeApi::new(world)).await;
+    plan_in(&LiveCluster::start(FakeApi::new(world)).await, manifest)
+}
+
+fn plan_in(cluster: &LiveCluster, manifest: &Value) -> CommandOutput {
     let directory = TempDir::with(&[("trial.json", &manifest.to_string())]);
     let file = directory.path().join("trial.json");
 
@@ -215,7 +218,16 @@ async fn manifest_with_a_version_that_is_not_served_is_refused() {
     let mut manifest = changed(&world, "Cluster", &json!({"instances": 4}));
     manifest["apiVersion"] = "postgresql.cnpg.io/v2".into();
 
-    assert_output(&plan(&world, &manifest).await, 1, &["does not serve postgresql.cnpg.io/v2"]);
+    let cluster = LiveCluster::start(FakeApi::new(&world)).await;
+    cluster.hook(|_, request| {
+        if request.path().starts_with("/apis/postgresql.cnpg.io/v2/") {
+            Action::Respond(Reply::unknown_path())
+        } else {
+            Action::Pass
+        }
+    });
+
+    assert_output(&plan_in(&cluster, &manifest), 1, &["does not serve postgresql.cnpg.io/v2"]);
 }
 
 #[tokio::test(flavor = "multi_thread")]
