@@ -9,6 +9,8 @@
 //! values. It is never given the original expression or a time zone, because it interprets both
 //! differently.
 
+use std::sync::OnceLock;
+
 use croner::Cron;
 use croner::parser::{CronParser, Seconds, Year};
 use jiff::civil::DateTime;
@@ -42,16 +44,27 @@ pub(super) enum Ticks {
 }
 
 /// Six cron fields, evaluated in one time zone.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone)]
 pub(super) struct ZonedCron {
     pub(super) fields: CronExpression,
     pub(super) zone: TimeZone,
     /// Whether a fixed time fires exactly once across a clock change. Other tools skip or repeat
     /// it.
     fires_once: bool,
-    /// The fields compiled for `croner`, or `None` if no date and time matches them.
-    matcher: Option<Cron>,
+    /// The fields compiled for `croner`, or `None` if no date and time matches them. That takes far longer than the
+    /// parsing, and most schedules are only checked.
+    matcher: OnceLock<Option<Cron>>,
 }
+
+impl PartialEq for ZonedCron {
+    fn eq(&self, other: &Self) -> bool {
+        self.fields == other.fields
+            && self.zone == other.zone
+            && self.fires_once == other.fires_once
+    }
+}
+
+impl Eq for ZonedCron {}
 
 impl Schedule {
     /// Parses a schedule in the given dialect. `default_zone` applies if the schedule has no time
@@ -69,7 +82,7 @@ impl Schedule {
         let ticks = match parsed {
             ParsedSchedule::Interval { seconds } => Ticks::Interval { seconds, anchor: None },
             ParsedSchedule::Fields(fields) => {
-                let matcher = fields.is_possible().then(|| compile_matcher(&fields)).flatten();
+                let matcher = OnceLock::new();
                 let fires_once = dialect == Dialect::Ours;
                 Ticks::Cron(Box::new(ZonedCron { fields: *fields, zone, fires_once, matcher }))
             }
@@ -104,8 +117,16 @@ impl Schedule {
     pub fn is_possible(&self) -> bool {
         match &self.ticks {
             Ticks::Interval { .. } => true,
-            Ticks::Cron(clock) => clock.matcher.is_some(),
+            Ticks::Cron(clock) => clock.fields.is_possible(),
         }
+    }
+
+    /// Whether its ticks are the same every 24 hours.
+    pub(crate) fn repeats_daily(&self) -> bool {
+        let Ticks::Cron(clock) = &self.ticks else { return false };
+
+        let CronExpression { day, month, weekday, .. } = clock.fields;
+        clock.zone == TimeZone::UTC && day.is_star() && month.is_star() && weekday.is_star()
     }
 
     /// Returns the first tick after `timestamp`, or `None` if there is none within five years.
@@ -210,18 +231,26 @@ impl ZonedCron {
         repeated.map_or(DateTime::MIN, |(_, until)| until)
     }
 
+    fn matcher(&self) -> Option<&Cron> {
+        self.matcher.get_or_init(|| compile_matcher(&self.fields)).as_ref()
+    }
+
     fn find_next(&self, from: DateTime) -> Option<DateTime> {
-        self.matcher.as_ref()?.find_next_occurrence(&from, true).ok()
+        self.matcher()?.find_next_occurrence(&from, true).ok()
     }
 
     fn find_previous(&self, until: DateTime) -> Option<DateTime> {
-        self.matcher.as_ref()?.find_previous_occurrence(&until, true).ok()
+        self.matcher()?.find_previous_occurrence(&until, true).ok()
     }
 }
 
 /// Compiles the fields for `croner` as plain lists, the only syntax that it interprets the same
 /// way.
 fn compile_matcher(fields: &CronExpression) -> Option<Cron> {
+    if !fields.is_possible() {
+        return None;
+    }
+
     let CronExpression { second, minute, hour, day, month, weekday, .. } = *fields;
     let texts = [second, minute, hour, day, month, weekday].map(format_list);
     let parser = CronParser::builder().seconds(Seconds::Required).year(Year::Disallowed).build();

@@ -88,11 +88,15 @@ pub(crate) fn gap_beyond<'s>(
     limit: Duration,
     now: Timestamp,
 ) -> Option<Duration> {
-    const HORIZON: Duration = Duration::from_hours(62 * 24);
     const MAX_STEPS: usize = 2_000;
     let parsed: Vec<Schedule> = schedules
         .map(|schedule| parse_schedule(&schedule.cron, None).ok())
         .collect::<Option<_>>()?;
+
+    // Every database is assessed again and again, and one day shows all that daily schedules do.
+    let days = if parsed.iter().all(Schedule::repeats_daily) { 1 } else { 62 };
+    let horizon = Duration::from_hours(days * 24);
+
     let next_after = |time| parsed.iter().filter_map(|schedule| schedule.next_after(time)).min();
     let first = next_after(now)?;
     let mut tick = first;
@@ -103,7 +107,7 @@ pub(crate) fn gap_beyond<'s>(
         if latest <= tick {
             return super::age_of(tick, next_after(tick)?);
         }
-        tick = Some(latest).filter(|latest| super::age_of(first, *latest) < Some(HORIZON))?;
+        tick = Some(latest).filter(|latest| super::age_of(first, *latest) < Some(horizon))?;
     }
     None
 }
@@ -164,5 +168,36 @@ impl<'a> Assessment<'a> {
                 && point.source != BackupSource::CronJob
                 && point.log_use == LogUse::None
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn gap_is_found_whether_or_not_the_schedules_repeat_daily() {
+        // A Monday.
+        let now = "2026-11-02T00:30:00Z".parse().unwrap();
+
+        for (crons, limit_hours, gap_hours) in [
+            (&["0 2 * * *"][..], 26, None),
+            (&["0 2 * * *"], 12, Some(24)),
+            (&["0 1-22 * * *"], 2, Some(3)),
+            (&["0 2 * * *", "0 14 * * *"], 12, None),
+            (&["0 2 * * 1-5"], 26, Some(72)),
+            (&["0 2 * * *", "0 14 * * 1-5"], 12, Some(24)),
+        ] {
+            let schedule = |cron: &&str| BackupSchedule {
+                cron: (*cron).to_owned(),
+                time_zone: None,
+                state: ScheduleState::Active,
+                cron_job: None,
+            };
+            let schedules: Vec<BackupSchedule> = crons.iter().map(schedule).collect();
+
+            let gap = gap_beyond(schedules.iter(), Duration::from_hours(limit_hours), now);
+            assert_eq!(gap, gap_hours.map(Duration::from_hours), "{crons:?}");
+        }
     }
 }

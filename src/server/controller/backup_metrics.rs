@@ -5,6 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
+use tokio::task::spawn_blocking;
 use tokio::time::sleep;
 
 use super::leader::{LeaderTask, task};
@@ -33,22 +34,49 @@ pub(crate) fn leader_task(views: &Arc<dyn ViewSource>, clock: &Clock) -> LeaderT
         loop {
             let now = clock();
             let inventory = views.view(now).inventory;
-            export(metrics(), &inventory, now);
             let interval =
                 if inventory.groups().len() == 0 { STARTUP_INTERVAL } else { UPDATE_INTERVAL };
-            drop(inventory);
+
+            // Assessing thousands of databases takes long, and the watches would wait for this thread meanwhile.
+            // The gauges are set here, so that a replica which has lost the Lease meanwhile sets none.
+            match spawn_blocking(move || Gauges::of(&inventory, now)).await {
+                Ok(Some(gauges)) => gauges.export(metrics()),
+                Ok(None) => {}
+                Err(error) => tracing::error!(%error, "failed to update the metrics of backups"),
+            }
             sleep(interval).await;
         }
     })
 }
 
-/// Updates the gauges. While the cache is stale they keep their values, so that no alert ends.
-fn export(metrics: &Metrics, inventory: &Inventory, now: Timestamp) {
-    if inventory.unavailable().is_none() || inventory.groups().len() > 0 {
-        metrics.replace(&FAMILIES, &samples(inventory, now));
-        metrics.replace_with_ones(Family::BackupProblem, &problems(inventory, now));
-        metrics.replace_with_ones(Family::DatabaseClaim, &claims(inventory));
-        metrics.replace_with_ones(Family::ReleasedVolume, &released_volumes(inventory, now));
+/// The series of all gauges at one time.
+struct Gauges {
+    samples: Vec<Sample>,
+    problems: Vec<Vec<String>>,
+    claims: Vec<Vec<String>>,
+    released_volumes: Vec<Vec<String>>,
+}
+
+impl Gauges {
+    /// Returns `None` while the cache is stale. The gauges then keep their values, so that no alert ends.
+    fn of(inventory: &Inventory, now: Timestamp) -> Option<Self> {
+        if inventory.unavailable().is_some() && inventory.groups().len() == 0 {
+            return None;
+        }
+
+        Some(Self {
+            samples: samples(inventory, now),
+            problems: problems(inventory, now),
+            claims: claims(inventory),
+            released_volumes: released_volumes(inventory, now),
+        })
+    }
+
+    fn export(&self, metrics: &Metrics) {
+        metrics.replace(&FAMILIES, &self.samples);
+        metrics.replace_with_ones(Family::BackupProblem, &self.problems);
+        metrics.replace_with_ones(Family::DatabaseClaim, &self.claims);
+        metrics.replace_with_ones(Family::ReleasedVolume, &self.released_volumes);
     }
 }
 

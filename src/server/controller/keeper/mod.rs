@@ -10,6 +10,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 use kube::api::ListParams;
+use tokio::task::coop::consume_budget;
 use tokio::time::Instant;
 
 use super::leader::{LeaderTask, task};
@@ -142,13 +143,16 @@ impl Known {
     }
 
     /// Follows the primaries, and returns the databases whose records are out of date, each with its version.
-    fn observe<'d, 'v>(
+    async fn observe<'d, 'v>(
         &mut self,
         databases: &'d BTreeMap<&str, Recordable<'v>>,
         now: Timestamp,
     ) -> Vec<(&'d Recordable<'v>, u64)> {
         let mut due = Vec::new();
         for (uid, database) in databases {
+            // A survey of thousands of databases must not keep the watches from this thread.
+            consume_budget().await;
+
             if database.is_guarded
                 && !self.existing.contains_key(*uid)
                 && !database.claims().is_empty()
@@ -235,7 +239,7 @@ impl Keeper {
         };
         known.survey_if_due(&view.policies);
         let databases = Recordable::changed(&view, &known.revision);
-        let due = known.observe(&databases, now);
+        let due = known.observe(&databases, now).await;
         self.close_records(&mut known, &databases, &view.inventory).await?;
         // The next pass also notices a cache that has gone stale, which no change announces.
         let mut delay = MAX_GAP;
