@@ -180,7 +180,7 @@ def console(directory: Path) -> Rows:
 
 
 def measure_all(scale: int, seed: int) -> Rows:
-    objects = list(recorded.cluster(DATABASES * scale, seed))
+    objects = list(recorded.cluster(DATABASES, scale, seed))
     with tempfile.TemporaryDirectory() as scratch:
         directory = Path(scratch)
         save(directory / "world.json", objects)

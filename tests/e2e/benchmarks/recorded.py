@@ -59,24 +59,29 @@ def node(number: int) -> Object:
     return {"apiVersion": "v1", "kind": "Node", "metadata": metadata, "status": status}
 
 
-def cluster(databases: int, seed: int) -> Iterator[Object]:
-    """Yields a namespace for each database, with about 30 pods. That of `team-0` is CloudNativePG's."""
-    draws = random.Random(seed)
-    nodes = databases // 2
-    yield from map(node, range(nodes))
-    yield from synthetic.denials("2026-12", databases // 4)
+def cluster(databases: int, scale: int, seed: int) -> Iterator[Object]:
+    """Yields a namespace for each database, with about 30 pods. That of `team-0` is CloudNativePG's.
 
-    for number in range(databases):
-        namespace = f"team-{number}"
-        system = draws.choice(list(SYSTEMS)) if number else "cloudnative-pg"
+    The same draws are repeated `scale` times. The operators' objects differ so much in size that new draws would not
+    give a multiple of the smaller cluster.
+    """
+    placement = random.Random(seed)
+    nodes = databases // 2 * scale
+    yield from map(node, range(nodes))
+    yield from synthetic.denials("2026-12", databases // 4 * scale)
+
+    for number in range(databases * scale):
+        namespace, position = f"team-{number}", number % databases
+        draws = random.Random(f"{seed}-{position}")
+        system = draws.choice(list(SYSTEMS)) if position else "cloudnative-pg"
         objects = database(system, number)
         objects += synthetic.history(DATABASE, namespace, SYSTEMS[system][0])
         for index in range(draws.randint(1, 9)):
             objects += synthetic.workload(f"app-{index}", namespace, draws.randint(3, 7), {"app": f"app-{index}"})
-        if number % 50 == 1:
+        if position == 1:
             objects.append(synthetic.live_delay("app-0-0", namespace, NOW))
 
         for item in objects:
             if item["kind"] == "Pod":
-                item["spec"]["nodeName"] = f"node-{draws.randrange(nodes)}"
+                item["spec"]["nodeName"] = f"node-{placement.randrange(nodes)}"
         yield from objects
