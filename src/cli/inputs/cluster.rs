@@ -381,10 +381,12 @@ fn inventory_with_profiles(
     origin: Origin,
     profiles: &[Object],
 ) -> Inventory {
-    let objects = manifest_set.manifests.iter().map(|it| &it.object);
+    let objects = manifest_set.manifests.iter().map(|manifest| &manifest.object);
     let failed_drills: Vec<Object> =
         objects.clone().filter_map(restore_test_of_failed_drill).collect();
-    let objects = objects.filter(|it| is_cluster_state(it)).chain(profiles).chain(&failed_drills);
+
+    let of_cluster = objects.filter(|object| is_cluster_state(object));
+    let objects = of_cluster.chain(profiles).chain(&failed_drills);
     match origin {
         Origin::Manifests => Inventory::from_objects(&objects.cloned().collect::<Vec<_>>(), origin),
         Origin::Recorded => {

@@ -207,7 +207,9 @@ impl LiveClusterArgs {
                     state.permitted.found.extend(list.all(group, kind).cloned());
                     state.cluster.replace_kind(group, kind, list);
                 }
-                Ok(list) => state.cluster.replace_kind(group, kind, list),
+                Ok(list) => {
+                    state.cluster.replace_kind(group, kind, list);
+                }
                 Err(reason) if self.reports_gaps => {
                     state.cluster.set_list_error(group, kind, Some(reason));
                 }

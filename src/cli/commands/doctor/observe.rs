@@ -113,7 +113,9 @@ fn list_cluster(live: &LiveClusterArgs) -> anyhow::Result<(Vec<ServedKind>, Clus
     let mut cluster = ClusterCache::default();
     for ListedKind { served: kind, objects } in live.lists(|_| true, ClusterCache::put)? {
         match objects {
-            Ok(list) => cluster.replace_kind(&kind.group, &kind.kind, list),
+            Ok(list) => {
+                cluster.replace_kind(&kind.group, &kind.kind, list);
+            }
             Err(error) => cluster.set_list_error(&kind.group, &kind.kind, Some(error)),
         }
         served.push(kind);

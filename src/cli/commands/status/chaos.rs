@@ -197,7 +197,9 @@ pub(crate) async fn read_cluster(client: &Client) -> Result<(Inventory, PolicySe
     let mut cluster = ClusterCache::default();
     for watch::ListedKind { served, objects } in kinds.map_err(|error| error.to_string())? {
         match objects {
-            Ok(list) => cluster.replace_kind(&served.group, &served.kind, list),
+            Ok(list) => {
+                cluster.replace_kind(&served.group, &served.kind, list);
+            }
             Err(error) => cluster.set_list_error(&served.group, &served.kind, Some(error)),
         }
     }

@@ -157,12 +157,8 @@ impl CacheWriter {
                 None
             }
         };
-        if let Some(updater) = &mut self.updater {
-            match &object {
-                Some(object) => updater.note(object),
-                None if leaves_kind_empty(&change, &self.cluster) => {}
-                None => updater.start_over(),
-            }
+        if let (Some(updater), Some(object)) = (&mut self.updater, &object) {
+            updater.note(object);
         }
         let is_full = |cluster: &ClusterCache| {
             object.as_ref().is_none_or(|object| cluster.has_full_object(object))
@@ -194,6 +190,7 @@ impl CacheWriter {
     fn update_cluster(&mut self, change: Change) {
         let cluster = &mut self.cluster;
         let addresses = &self.context.addresses;
+        let mut changed = Vec::new();
         let health = match change {
             Change::Put(_, object) => {
                 return addresses
@@ -203,7 +200,7 @@ impl CacheWriter {
                 return addresses.follow(cluster, &reference, |cluster| cluster.remove(&reference));
             }
             Change::Listed(health, list) => {
-                cluster.replace_kind(&health.served.group, &health.served.kind, list);
+                changed = cluster.replace_kind(&health.served.group, &health.served.kind, list);
                 health.mark_synced();
                 health
             }
@@ -218,7 +215,7 @@ impl CacheWriter {
                 health
             }
             Change::Gone(health) => {
-                cluster.replace_kind(
+                changed = cluster.replace_kind(
                     &health.served.group,
                     &health.served.kind,
                     ClusterCache::default(),
@@ -226,6 +223,13 @@ impl CacheWriter {
                 health
             }
         };
+
+        // Most relists change little, and building a large inventory whole would hold up other changes for seconds.
+        if let Some(updater) = &mut self.updater {
+            for key in changed {
+                updater.note_at((&health.served.group, &health.served.kind), &key);
+            }
+        }
 
         addresses.reload(cluster, &health.served.group, &health.served.kind);
         if health.served.group.is_empty() && health.served.kind == "Pod" {
@@ -312,20 +316,6 @@ impl CacheWriter {
     }
 }
 
-/// Whether a change to a whole kind only repeats that it has no objects. A relist of an unused kind does that, and so
-/// does every discovery for a profile whose operator is not installed. Building a large inventory again would hold up other changes for seconds.
-fn leaves_kind_empty(change: &Change, cluster: &ClusterCache) -> bool {
-    let ServedKind { group, kind, .. } = &change.health().served;
-    let has_no_objects = match change {
-        Change::Gone(_) => true,
-        Change::Listed(_, list) => list.count(group, kind) == 0,
-        Change::Put(..) | Change::Removed(..) | Change::Unlistable(..) | Change::Appeared(_) => {
-            false
-        }
-    };
-    has_no_objects && cluster.is_known_to_be_empty(group, kind)
-}
-
 /// Returns the pause that limits quick builds to a twentieth of a core, slow whole builds to half of one, and slow
 /// updates to four fifths.
 ///
@@ -360,39 +350,7 @@ fn log_invalid_policies(policies: &PolicySet) {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
-
-    #[test]
-    fn only_a_kind_that_stays_empty_needs_no_new_inventory() {
-        let (group, kind) = ("moco.cybozu.com", "MySQLCluster");
-        let health = || WatchHealth::new(ServedKind::named(group, "v1", kind, "mysqlclusters"));
-        let with_database = || {
-            let database = json!({"apiVersion": "moco.cybozu.com/v1", "kind": kind,
-                "metadata": {"name": "db", "namespace": "shop"}});
-            let mut list = ClusterCache::default();
-            list.put(Object::new(database).unwrap());
-            list
-        };
-        let gone = Change::Gone(health());
-        let empty_list = Change::Listed(health(), ClusterCache::default());
-
-        let mut cluster = ClusterCache::default();
-        assert!(!leaves_kind_empty(&gone, &cluster), "nothing was known of it");
-
-        cluster.replace_kind(group, kind, ClusterCache::default());
-        assert!(leaves_kind_empty(&gone, &cluster));
-        assert!(leaves_kind_empty(&empty_list, &cluster));
-        assert!(!leaves_kind_empty(&Change::Listed(health(), with_database()), &cluster));
-        assert!(!leaves_kind_empty(&Change::Appeared(health()), &cluster));
-
-        cluster.set_list_error(group, kind, Some("forbidden".to_owned()));
-        assert!(!leaves_kind_empty(&empty_list, &cluster), "it can be listed again");
-
-        cluster.replace_kind(group, kind, with_database());
-        assert!(!leaves_kind_empty(&gone, &cluster), "its database goes");
-    }
 
     #[test]
     fn updates_keep_up_with_changes_that_need_most_of_a_core() {

@@ -7,7 +7,7 @@ use fastrand::Rng;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::base::request::{Request, User};
 use crate::base::yaml;
 use crate::guard::judge::judge;
@@ -184,6 +184,44 @@ fn random_request(world: &[Object], random: &mut Rng) -> Request {
     Request::create(Object::new(chaos).unwrap(), User::named("engineer"))
 }
 
+/// Returns each change as an object, and whether it exists afterwards. Each object goes or changes once. Most come back
+/// at once, so that the world keeps its databases.
+fn random_changes(world: &[Object], random: &mut Rng) -> Vec<(Object, bool)> {
+    let mut order: Vec<&Object> = world.iter().collect();
+    random.shuffle(&mut order);
+
+    let mut changes = Vec::new();
+    for object in order {
+        if random.bool() {
+            changes.push((object.clone(), false));
+        } else {
+            changes.push((varied(object, random), true));
+        }
+        if random.u8(..8) > 0 {
+            changes.push((object.clone(), true));
+        }
+    }
+    changes
+}
+
+/// Replaces the kind of `object` with a new list, as after a watch has expired.
+fn relist<'o>(
+    object: &Object,
+    present: impl Iterator<Item = &'o Object>,
+    cluster: &mut ClusterCache,
+    updater: &mut Updater,
+) {
+    let ObjectRef { group, kind, .. } = object.reference();
+    let mut list = ClusterCache::default();
+    for object in present.filter(|other| other.is(group, kind)) {
+        list.put_borrowed(object);
+    }
+
+    for key in cluster.replace_kind(group, kind, list) {
+        updater.note_at((group, kind), &key);
+    }
+}
+
 fn check_changes(name: &str, world: &[Object], policies: &[PolicySet; 2], seed: u64) {
     let mut random = Rng::with_seed(seed);
     let mut cluster = ClusterCache::default();
@@ -192,24 +230,25 @@ fn check_changes(name: &str, world: &[Object], policies: &[PolicySet; 2], seed: 
         cluster.put_borrowed(object);
     }
     updater.inventory(&cluster, |_, _| false);
-    let mut order: Vec<&Object> = world.iter().collect();
-    random.shuffle(&mut order);
-    // Each object goes or changes once. Most come back at once, so that the world keeps its databases.
-    let mut changes = Vec::new();
-    for object in order {
-        changes.push(if random.bool() {
-            (object.clone(), false)
-        } else {
-            (varied(object, &mut random), true)
-        });
-        changes.extend((random.u8(..8) > 0).then(|| (object.clone(), true)));
-    }
+
+    let changes = random_changes(world, &mut random);
     let mut is_isolated = false;
-    for (object, exists) in changes {
-        updater.note(object.reference());
-        if exists {
-            cluster.put_borrowed(&object);
+    let mut present: BTreeMap<&ObjectRef, &Object> =
+        world.iter().map(|object| (object.reference(), object)).collect();
+    for (object, exists) in &changes {
+        if *exists {
+            present.insert(object.reference(), object);
         } else {
+            present.remove(object.reference());
+        }
+
+        if random.u8(..4) == 0 {
+            relist(object, present.values().copied(), &mut cluster, &mut updater);
+        } else if *exists {
+            updater.note(object.reference());
+            cluster.put_borrowed(object);
+        } else {
+            updater.note(object.reference());
             cluster.remove(object.reference());
         }
         if random.u8(..5) == 0 {
@@ -268,4 +307,23 @@ fn only_the_namespace_of_a_changed_pod_is_built_again() {
     let changed: Vec<String> =
         after.changed_groups(&before.revision()).map(|(_, group)| group.to_string()).collect();
     assert_eq!(changed, ["Pod shop/server"]);
+}
+
+#[test]
+fn relist_builds_only_the_namespaces_in_which_it_differs() {
+    let mut cluster = ClusterCache::default();
+    let mut updater = Updater::default();
+    let pod = |namespace, name| core_object("Pod", name).in_namespace(namespace);
+    for object in completed(vec![pod("cart", "server"), pod("shop", "server")]) {
+        cluster.put(object);
+    }
+    let before = updater.inventory(&cluster, |_, _| false);
+
+    let listed = [pod("cart", "server"), pod("shop", "successor")];
+    relist(&listed[0], listed.iter(), &mut cluster, &mut updater);
+    let after = updater.inventory(&cluster, |_, _| false);
+
+    let changed: Vec<String> =
+        after.changed_groups(&before.revision()).map(|(_, group)| group.to_string()).collect();
+    assert_eq!(changed, ["Pod shop/successor"]);
 }

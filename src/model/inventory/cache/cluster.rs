@@ -11,7 +11,7 @@ use crate::base::object::{Object, ObjectRef};
 use crate::chaos::ReferencedObjects;
 use crate::model::inventory::Namespace;
 use crate::model::inventory::chaos::live::find_live_among;
-use crate::model::inventory::{Inventory, Origin};
+use crate::model::inventory::{Inventory, Origin, SharedStr};
 
 /// Cache of a cluster. Objects are added and removed, and an inventory can be built at any time.
 ///
@@ -64,16 +64,17 @@ impl ClusterCache {
         }
     }
 
-    /// Replaces all objects of a kind with those in `list`, and marks the kind as listed.
-    pub fn replace_kind(&mut self, group: &str, kind: &str, list: Self) {
+    /// Replaces all objects of a kind with those in `list`, and marks the kind as listed. Returns the namespaces in
+    /// which any differs, or the names of those that differ if the kind has no namespaces.
+    pub fn replace_kind(&mut self, group: &str, kind: &str, list: Self) -> Vec<SharedStr> {
         self.set_list_error(group, kind, None);
         if let Some(trimmed_objects) = &mut self.trimmed_objects {
             trimmed_objects.replace_kind(group, kind, list.trimmed_objects.unwrap_or_default());
         }
-        self.store.replace_kind(group, kind, *list.store);
         if ReferencedObjects::kinds().any(|known| known == (group, kind)) {
             Arc::make_mut(&mut self.referenced).adopt((group, kind), &list.referenced);
         }
+        self.store.replace_kind(group, kind, *list.store)
     }
 
     /// Returns the number of cached objects of a kind.
@@ -81,12 +82,6 @@ impl ClusterCache {
     pub fn count(&self, group: &str, kind: &str) -> usize {
         let referenced = self.referenced.all((group, kind)).count();
         self.store.count(group, kind).max(referenced)
-    }
-
-    /// Whether a kind has been listed, and has no objects.
-    pub(crate) fn is_known_to_be_empty(&self, group: &str, kind: &str) -> bool {
-        let is_listed = self.store.objects.get(group).is_some_and(|kinds| kinds.contains_key(kind));
-        is_listed && self.list_error(group, kind).is_none() && self.count(group, kind) == 0
     }
 
     /// Marks a served kind as not listable, with the reason, or as listable again with `None`.

@@ -5,6 +5,7 @@ pub(crate) mod kinds;
 pub(super) mod watched;
 pub(super) mod unlistable;
 pub(super) mod cluster;
+mod relist;
 pub(crate) mod store;
 pub(crate) mod world;
 pub(crate) mod lookup;

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use super::intern::{Interner, SharedStr};
 use super::kinds;
+use super::relist::{replace_entries, replace_in_kind};
 use super::world::namespace;
 use crate::base::object::{Object, ObjectRef, namespace_or_default};
 use crate::chaos;
@@ -172,35 +173,40 @@ impl Store {
         }
     }
 
-    /// Replaces all objects of a kind with those in `list`.
+    /// Replaces all objects of a kind with those in `list`. Returns the namespaces in which any differs, or the names
+    /// of those that differ if the kind has no namespaces.
     pub(in crate::model::inventory) fn replace_kind(
         &mut self,
         group: &str,
         kind: &str,
         list: Self,
-    ) {
+    ) -> Vec<SharedStr> {
+        let mut changed = Vec::new();
         if (group, kind) == kinds::POD {
-            self.pods = list.pods;
+            changed = replace_entries(&mut self.pods, list.pods);
         } else if (group, kind) == kinds::SERVICE {
-            self.services = list.services;
+            changed = replace_entries(&mut self.services, list.services);
         } else if (group, kind) == kinds::BUDGET {
-            self.budgets = list.budgets;
+            changed = replace_entries(&mut self.budgets, list.budgets);
         } else if (group, kind) == kinds::CLAIM {
-            self.claims = list.claims;
+            changed = replace_entries(&mut self.claims, list.claims);
         } else if (group, kind) == kinds::NODE {
-            self.nodes = list.nodes;
+            changed = replace_entries(&mut self.nodes, list.nodes);
+            changed.extend(replace_entries(&mut self.scheduling.nodes, list.scheduling.nodes));
             self.node_networks = list.node_networks;
-            self.scheduling.nodes = list.scheduling.nodes;
         } else if (group, kind) == kinds::VOLUME {
-            self.scheduling.volumes = list.scheduling.volumes;
+            changed = replace_entries(&mut self.scheduling.volumes, list.scheduling.volumes);
         } else if (group, kind) == kinds::NAMESPACE {
-            self.namespaces = list.namespaces;
+            changed = replace_entries(&mut self.namespaces, list.namespaces);
         } else if (group, kind) == kinds::PROFILE {
+            // Their full objects show whether they have changed.
             self.profiles = list.profiles;
         }
-        replace(&mut self.workloads, list.workloads, group, kind);
-        replace(&mut self.objects, list.objects, group, kind);
+
+        changed.extend(replace_in_kind(&mut self.workloads, list.workloads, group, kind));
+        changed.extend(replace_in_kind(&mut self.objects, list.objects, group, kind));
         self.interner.merge(list.interner);
+        changed
     }
 
     /// Whether a whole list of a kind has been stored.
@@ -377,12 +383,6 @@ fn entry<'m, T: Default>(
 
 fn of_kind<'k, T>(kinds: &'k ByKind<T>, group: &str, kind: &str) -> Option<&'k ByNamespace<T>> {
     kinds.get(group)?.get(kind)
-}
-
-fn replace<T>(kinds: &mut ByKind<T>, mut list: ByKind<T>, group: &str, kind: &str) {
-    let listed = list.get_mut(group).and_then(|it| it.remove(kind));
-    let known = kinds.entry(group.into()).or_default();
-    known.insert(kind.into(), listed.unwrap_or_default());
 }
 
 fn size<T>(by_namespace: &ByNamespace<T>) -> usize {

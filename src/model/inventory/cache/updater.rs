@@ -55,23 +55,24 @@ impl Updater {
     /// Notes that an object was added, changed or removed.
     pub(crate) fn note(&mut self, object: &ObjectRef) {
         let kind = (object.group.as_str(), object.kind.as_str());
-        if kind == kinds::PROFILE {
-            self.start_over();
-        } else if kind == kinds::NODE {
-            self.changes.nodes.insert(object.name.as_str().into());
+        if kind == kinds::NODE || kind == kinds::NAMESPACE {
+            self.note_at(kind, &object.name);
         } else {
-            let namespace = if kind == kinds::NAMESPACE {
-                &object.name
-            } else {
-                namespace_or_default(&object.namespace)
-            };
-            self.changes.places.insert([kind.0, kind.1, namespace].map(Into::into));
+            self.note_at(kind, namespace_or_default(&object.namespace));
         }
     }
 
-    /// Notes that anything may have changed, as after a list.
-    pub(crate) fn start_over(&mut self) {
-        self.state = None;
+    /// Notes that objects of a kind have changed. `key` is the name of a Node or a Namespace, or else their namespace.
+    pub(crate) fn note_at(&mut self, kind: (&str, &str), key: &str) {
+        if kind == kinds::PROFILE {
+            self.state = None;
+        } else if kind == kinds::NODE {
+            self.changes.nodes.insert(key.into());
+        } else if kind == kinds::VOLUME {
+            self.changes.places.insert([kind.0, kind.1, namespace_or_default("")].map(Into::into));
+        } else {
+            self.changes.places.insert([kind.0, kind.1, key].map(Into::into));
+        }
     }
 
     /// Returns the inventory of the cluster, without the claims across namespaces that `rejects` names.

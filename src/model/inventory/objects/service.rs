@@ -21,7 +21,7 @@ pub(in crate::model::inventory) struct Service {
 }
 
 /// A Service's own fields.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub(in crate::model::inventory) struct ServiceFacts {
     pub(crate) namespace: SharedStr,
     pub(crate) name: SharedStr,
