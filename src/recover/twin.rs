@@ -30,6 +30,8 @@ pub(crate) struct Twin {
     pub(crate) libraries: fn(&Value) -> Vec<&str>,
     /// Returns the number of members that a spec asks for.
     pub(crate) size: fn(&Value) -> u64,
+    /// Returns the major version that the operator takes the data of a resource to have.
+    pub(crate) major_version: fn(&Object) -> Option<u64>,
     /// The label that only the pods of members have.
     pub(crate) member_label: (&'static str, &'static str),
     /// A statement that each member runs once, before the rehearsal.
@@ -70,6 +72,13 @@ impl Twin {
         let mut added = (self.libraries)(&changed["spec"]);
         added.retain(|library| !present.contains(library));
         added
+    }
+
+    /// Returns the libraries of a resource that its twin does not load.
+    pub(crate) fn unloaded_libraries<'r>(&self, resource: &'r Value) -> Vec<&'r str> {
+        let mut libraries = (self.libraries)(&resource["spec"]);
+        libraries.retain(|library| !postgres::is_inert(library));
+        libraries
     }
 
     /// Returns the original with those fields of a changed version that a twin takes.
@@ -124,9 +133,8 @@ pub(super) fn build(
         require_unselected(&labels, &selecting, "the twin")?;
     }
 
-    let mut left_out = (twin.libraries)(&original["spec"]);
-    left_out.retain(|library| !postgres::is_inert(library));
-    let differences = left_out
+    let differences = twin
+        .unloaded_libraries(original)
         .iter()
         .map(|library| format!("It does not load {library}, which could connect to other servers."))
         .collect();

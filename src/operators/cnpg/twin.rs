@@ -60,6 +60,9 @@ pub(super) const TWIN: Twin = Twin {
     settings,
     libraries: |spec| postgres::listed_libraries(&spec["postgresql"]),
     size: |spec| spec["instances"].as_u64().unwrap_or(1),
+    major_version: |cluster| {
+        ClusterStatus::of_cluster(cluster.value()).major_version.map(u64::from)
+    },
     member_label: ("cnpg.io/podRole", "instance"),
     preparation: None,
     marker: || {

@@ -29,6 +29,7 @@ pub(crate) const SERVER_QUERY: &str = "SELECT json_build_object(
     'isStreaming', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming'),
     'isSilent', EXISTS (SELECT FROM pg_stat_wal_receiver WHERE last_msg_receipt_time < now() - interval '10 s'),
     'startedAt', extract(epoch FROM pg_postmaster_start_time()),
+    'majorVersion', current_setting('server_version_num')::int / 10000,
     'hasMarker', current_setting('firebreak.rehearsal', true) = 'changed',
     'needsRestart', EXISTS (SELECT FROM pg_settings WHERE pending_restart),
     'settings', (SELECT json_object_agg(lower(name), setting) FROM pg_file_settings WHERE applied),
@@ -140,6 +141,7 @@ impl Sample {
             None => {}
         }
         obstacles.extend(members.iter().filter_map(|member| self.of_member(member, goal)));
+        obstacles.extend(self.of_version(twin));
 
         let size = (twin.size)(&self.resource.value()["spec"]);
         if members.len() as u64 != size {
@@ -169,6 +171,21 @@ impl Sample {
             ));
         }
         obstacles
+    }
+
+    /// A twin has a PATH of its own. In an image with several servers, that can lead to another one than the original's
+    /// would, and an upgrade would seem to work that has not taken place.
+    fn of_version(&self, twin: &Twin) -> Option<Obstacle> {
+        let expected = (twin.major_version)(&self.resource)?;
+        let (name, server) =
+            self.servers.iter().find(|(_, server)| server["majorVersion"] != expected)?;
+
+        let message = format!(
+            "{name} runs PostgreSQL {}, although its operator expects {expected}; does its image have several versions?",
+            server["majorVersion"]
+        );
+        let limit = Some((ERROR_TIMEOUT, Conclusion::inconclusive("OtherVersion", &message)));
+        Some(Obstacle { limit, ..Obstacle::waiting(message) })
     }
 
     /// Returns what keeps the pod of a member or of a Job from running.

@@ -4,6 +4,7 @@
 use serde_json::Value;
 
 use crate::base::changes::{self, ChangedField, Step};
+use crate::recover::postgres::is_inert;
 
 const OTHER_CLIENTS: &str = "on clients with other addresses or users";
 const REPLICATION: &str = "on the original's replication slots and subscribers";
@@ -22,7 +23,15 @@ const PARTLY_SHOWN: [(&[&str], &str); 4] = [
         ],
         "on clients with other drivers",
     ),
-    (&["idle_replication_slot_timeout", "max_slot_wal_keep_size"], REPLICATION),
+    (
+        &[
+            "idle_replication_slot_timeout",
+            "max_slot_wal_keep_size",
+            "replicationSlots",
+            "use_slots",
+        ],
+        REPLICATION,
+    ),
 ];
 
 /// Limits on things of which the original has more than its twin, each with PostgreSQL's default. A server does not
@@ -34,6 +43,17 @@ const LIMITS: [(&str, u64, &str); 5] = [
     ("max_wal_senders", 10, REPLICATION),
     ("max_worker_processes", 8, REPLICATION),
 ];
+
+/// Whether a field may be a parameter of a library that the twin does not load. A server accepts any value for one.
+pub(super) fn is_for_unloaded_library(field: &ChangedField<'_>, unloaded: &[&str]) -> bool {
+    let [.., Step::Field("parameters"), Step::Field(name)] = field.path[..] else { return false };
+
+    // The prefix need not be the name of its library: that of `pg_cron` is `cron`.
+    match name.split_once('.') {
+        Some((prefix, _)) => !unloaded.is_empty() && !is_inert(&prefix.to_lowercase()),
+        None => false,
+    }
+}
 
 /// Names the effect of a field that the twin cannot show, if it has one.
 pub(super) fn effect_of(field: &ChangedField<'_>) -> Option<String> {

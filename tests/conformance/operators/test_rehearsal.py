@@ -321,6 +321,23 @@ def test_setting_that_breaks_only_the_next_start_fails(stage: Stage, tmp_path: P
     assert_reports_agree(stage, tmp_path, "Failed", "could not set SSL protocol version range")
 
 
+def test_change_of_the_primary_cannot_pass_while_only_that_has_a_logical_slot(stage: Stage) -> None:
+    system = stage.system
+    assert isinstance(system, Postgres)
+    requests = {"resources": cpu_request("80m")}
+    is_crunchy = isinstance(system, Crunchy)
+    spec = {"instances": requests} if is_crunchy else requests | {"primaryUpdateMethod": "switchover"}
+
+    system.sql(system.primary(), "SELECT pg_create_logical_replication_slot('consumer', 'pgoutput')")
+    try:
+        result = rehearse(stage, merged(last_applied(stage), {"spec": spec}))
+    finally:
+        system.sql(system.primary(), "SELECT pg_drop_replication_slot('consumer')")
+
+    assert result.returncode == 1
+    assert re.search(r"^Inconclusive \(SlotsAtRisk\).*consumer", result.stdout, re.MULTILINE)
+
+
 def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:
     system = stage.system
     system.kubectl("create", "quota", "full", f"--hard=persistentvolumeclaims={SIZE + 2}")

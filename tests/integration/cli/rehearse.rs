@@ -180,6 +180,21 @@ async fn change_whose_effect_lies_partly_outside_the_twin_cannot_pass() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn parameter_of_a_library_that_the_twin_does_not_load_is_not_tried() {
+    let libraries = json!({"spec": {"postgresql": {"shared_preload_libraries": ["pg_cron"]}}});
+    let world = recorded("cloudnative-pg").with("Cluster", "orders", &libraries);
+
+    for (parameter, code, expected) in [
+        ("cron.max_running_jobs", 1, "A twin cannot try"),
+        ("pg_stat_statements.max", 0, "try the change of"),
+    ] {
+        let change = json!({"postgresql": {"parameters": {parameter: "200"}}});
+        let output = plan(&world, &changed(&world, "Cluster", &change)).await;
+        assert_output(&output, code, &[expected, parameter]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn twin_tries_a_larger_or_an_added_volume_but_no_other_class_for_one_that_exists() {
     let world = recorded("cloudnative-pg");
     for (change, code, expected) in [

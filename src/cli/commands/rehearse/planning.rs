@@ -213,7 +213,7 @@ impl<'p> Planned<'p> {
         self.limits = vec![
             "It has one client, and not the real load, a pooler or the application's queries."
                 .to_owned(),
-            "It has no backups, archive or subscriptions, and may lack what ALTER SYSTEM has set."
+            "It has no backups, archive, subscriptions or logical replication slots, and may lack what ALTER SYSTEM has set."
                 .to_owned(),
         ];
         self.limits.extend(self.plan.differences.iter().cloned());

@@ -8,6 +8,7 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::planning::{PlannedChange, Work};
+use super::slots::{self, Transition};
 use super::summary::Record;
 use super::watch::{POLL_INTERVAL, Watch};
 use crate::api::experiment::status::{RunOutcome, RunPhase};
@@ -16,6 +17,7 @@ use crate::cluster::k8s::scratch::POD;
 use crate::model::inventory::{Inventory, Origin};
 use crate::recover::fields::items;
 use crate::recover::reason::NOT_ISOLATED;
+use crate::recover::twin::Twin;
 use crate::run::observed::ToolState;
 use crate::run::rehearsal::data::{self, CONTENT_QUERY, Content, DATABASES_QUERY};
 use crate::run::rehearsal::fault::{Fault, Means};
@@ -71,15 +73,48 @@ pub(super) async fn rehearse(
         };
     }
 
+    let conclusion = check_data(watch, &latest, &before, record).await?;
+    if conclusion.outcome == RunOutcome::Passed
+        && let Some(transition) = transition(&sample, &latest, planned.subject.twin)
+        && let Some(doubt) = slots::doubt_after(transition, watch.restorer, &planned.original).await
+    {
+        return Ok(doubt);
+    }
+    Ok(conclusion)
+}
+
+fn transition(before: &Sample, after: &Sample, twin: &Twin) -> Option<Transition> {
+    let primary_of = |sample: &Sample| {
+        sample.members(twin).first().map(|primary| primary.reference().name.clone())
+    };
+
+    if (twin.major_version)(&before.resource) != (twin.major_version)(&after.resource) {
+        Some(Transition::NewMajorVersion)
+    } else if primary_of(before) != primary_of(after) {
+        Some(Transition::NewPrimary)
+    } else {
+        None
+    }
+}
+
+/// Compares the data of a twin that has settled with what it had `before`, and with what its client wrote.
+async fn check_data(
+    watch: &mut Watch<'_, '_>,
+    sample: &Sample,
+    before: &Content,
+    record: &mut Record,
+) -> anyhow::Result<Conclusion> {
+    let planned = watch.planned;
     watch.say("checking the data")?;
-    let members = latest.members(planned.subject.twin);
+
+    let members = sample.members(planned.subject.twin);
     let after = content(watch, members[0]).await?;
-    if let Some(damage) = data::damage(&before, &after) {
+    if let Some(damage) = data::damage(before, &after) {
         return Ok(damage);
     }
     if let Work::Change(change) = &planned.work {
         let preloaded = (planned.subject.twin.libraries)(&change.resource.value()["spec"]);
-        if let Some(failure) = data::lost_library(&before, &after, &preloaded) {
+        if let Some(failure) = data::lost_library(before, &after, &preloaded) {
             return Ok(failure);
         }
     }

@@ -17,7 +17,7 @@ use crate::cli::inputs::files::read_file;
 use crate::cli::inputs::session::Stop;
 use crate::guard::policy::{did_you_mean, nearest};
 use crate::model::assessment::Assessment;
-use crate::model::inventory::{EngineFacts, Group, Inventory};
+use crate::model::inventory::{EngineFacts, Group, Inventory, PodId};
 use crate::operators::DatabaseOperator;
 use crate::recover::dumps::default_drill;
 use crate::recover::plan::Surroundings;
@@ -48,8 +48,16 @@ impl Original<'_> {
     }
 
     /// Returns the member that takes its writes, if that is known and works.
-    pub(super) fn primary(&self) -> Option<Server> {
-        let pod = self.inventory.pod(self.database.working_primary()?);
+    pub(in crate::cli::commands) fn primary(&self) -> Option<Server> {
+        self.server_in(self.database.working_primary()?)
+    }
+
+    pub(in crate::cli::commands) fn members(&self) -> impl Iterator<Item = Server> {
+        self.database.group.members.iter().filter_map(|member| self.server_in(*member))
+    }
+
+    fn server_in(&self, member: PodId) -> Option<Server> {
+        let pod = self.inventory.pod(member);
         let (container, _) = pod.server()?;
         Some(Server {
             pod: pod.name.to_string(),
