@@ -74,13 +74,6 @@ impl Twin {
         added
     }
 
-    /// Returns the libraries of a resource that its twin does not load.
-    pub(crate) fn unloaded_libraries<'r>(&self, resource: &'r Value) -> Vec<&'r str> {
-        let mut libraries = (self.libraries)(&resource["spec"]);
-        libraries.retain(|library| !postgres::is_inert(library));
-        libraries
-    }
-
     /// Returns the original with those fields of a changed version that a twin takes.
     fn with_fields_of(&self, original: &Value, changed: &Value) -> Value {
         let mut resource = original.clone();
@@ -133,8 +126,9 @@ pub(super) fn build(
         require_unselected(&labels, &selecting, "the twin")?;
     }
 
-    let differences = twin
-        .unloaded_libraries(original)
+    let mut left_out = (twin.libraries)(&original["spec"]);
+    left_out.retain(|library| !postgres::is_inert(library));
+    let differences = left_out
         .iter()
         .map(|library| format!("It does not load {library}, which could connect to other servers."))
         .collect();

@@ -128,12 +128,9 @@ impl Change {
             parameters: Vec::new(),
         };
 
-        let unloaded = twin.unloaded_libraries(of_original.before);
         for field in changes::of_spec(of_original.before, of_original.after) {
             let name = changes::describe(&field.path);
-            if table.is_some_and(|table| is_only_for_new_claims(&field, of_original, table))
-                || unshown::is_for_unloaded_library(&field, &unloaded)
-            {
+            if table.is_some_and(|table| is_only_for_new_claims(&field, of_original, table)) {
                 change.left_out.push(name);
                 continue;
             }

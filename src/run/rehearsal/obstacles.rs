@@ -181,7 +181,7 @@ impl Sample {
             self.servers.iter().find(|(_, server)| server["majorVersion"] != expected)?;
 
         let message = format!(
-            "{name} runs PostgreSQL {}, although its operator expects {expected}; does its image have several versions?",
+            "{name} runs PostgreSQL {}, although its operator expects {expected}; a twin has its own PATH, so it needs an image with only one server",
             server["majorVersion"]
         );
         let limit = Some((ERROR_TIMEOUT, Conclusion::inconclusive("OtherVersion", &message)));

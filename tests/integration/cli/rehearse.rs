@@ -167,6 +167,14 @@ async fn change_whose_effect_lies_partly_outside_the_twin_cannot_pass() {
             json!({"spec": {"postgresql": {"parameters": {"wal_level": "replica"}}}}),
             "the effect of a lower wal_level on the original's replication slots",
         ),
+        (
+            json!({"spec": {"postgresql": {"parameters": {"statement_timeout": "5s"}}}}),
+            "the effect of statement_timeout on the original's backups",
+        ),
+        (
+            json!({"spec": {"postgresql": {"parameters": {"cron.database_name": "absent"}}}}),
+            "the effect of cron.database_name",
+        ),
     ] {
         let output = plan(&world, &merged(manifest.clone(), &change)).await;
         assert_output(&output, 0, &[&format!("A twin cannot try {unshown}"), "cannot pass"]);
@@ -177,21 +185,6 @@ async fn change_whose_effect_lies_partly_outside_the_twin_cannot_pass() {
     let output = plan(&world, &merged(manifest, &of_deployer)).await;
     assert_output(&output, 0, &["try the change of spec.postgresql.parameters.work_mem"]);
     assert!(!output.out.contains("cannot pass"), "{}", output.out);
-}
-
-#[tokio::test(flavor = "multi_thread")]
-async fn parameter_of_a_library_that_the_twin_does_not_load_is_not_tried() {
-    let libraries = json!({"spec": {"postgresql": {"shared_preload_libraries": ["pg_cron"]}}});
-    let world = recorded("cloudnative-pg").with("Cluster", "orders", &libraries);
-
-    for (parameter, code, expected) in [
-        ("cron.max_running_jobs", 1, "A twin cannot try"),
-        ("pg_stat_statements.max", 0, "try the change of"),
-    ] {
-        let change = json!({"postgresql": {"parameters": {parameter: "200"}}});
-        let output = plan(&world, &changed(&world, "Cluster", &change)).await;
-        assert_output(&output, code, &[expected, parameter]);
-    }
 }
 
 #[tokio::test(flavor = "multi_thread")]
