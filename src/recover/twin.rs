@@ -30,6 +30,8 @@ pub(crate) struct Twin {
     pub(crate) libraries: fn(&Value) -> Vec<&str>,
     /// Returns the number of members that a spec asks for.
     pub(crate) size: fn(&Value) -> u64,
+    /// Whether the operator makes another member the primary when it replaces the pods of this spec.
+    pub(crate) switches_over: fn(&Value) -> bool,
     /// Returns the major version that the operator takes the data of a resource to have.
     pub(crate) major_version: fn(&Object) -> Option<u64>,
     /// The label that only the pods of members have.

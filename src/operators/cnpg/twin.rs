@@ -60,6 +60,7 @@ pub(super) const TWIN: Twin = Twin {
     settings,
     libraries: |spec| postgres::listed_libraries(&spec["postgresql"]),
     size: |spec| spec["instances"].as_u64().unwrap_or(1),
+    switches_over: |spec| spec["primaryUpdateMethod"] == "switchover",
     major_version: |cluster| {
         ClusterStatus::of_cluster(cluster.value()).major_version.map(u64::from)
     },

@@ -30,6 +30,7 @@ pub(super) const TWIN: Twin = Twin {
         [listed_libraries(&spec["config"]["parameters"]), listed_libraries(of_patroni)].concat()
     },
     size: |spec| items(&spec["instances"]).map(|set| set["replicas"].as_u64().unwrap_or(1)).sum(),
+    switches_over: |_| true,
     major_version: |cluster| cluster.value()["spec"]["postgresVersion"].as_u64(),
     member_label: ("postgres-operator.crunchydata.com/data", "postgres"),
     // The restore has put the libraries there, where they would hide a change of the spec.

@@ -179,6 +179,15 @@ impl Fault {
         Ok(fault)
     }
 
+    /// Whether it hits the primary, or separates other members from it.
+    pub(crate) fn reaches_primary(&self) -> bool {
+        let is_on_far_side = match &self.means {
+            Means::Tool { far_side: Some(far_side), .. } => far_side.members.contains(&0),
+            Means::Tool { far_side: None, .. } | Means::Deletion { .. } => false,
+        };
+        self.victims.contains(&0) || is_on_far_side
+    }
+
     fn with_victims(self, database: &Group) -> Result<Self, String> {
         if self.victims.is_empty() {
             return Err(format!("it selects no member of {database}"));

@@ -112,6 +112,17 @@ impl Sample {
         self.servers.get(&pod.reference().name).is_some_and(|server| server["isPrimary"] == true)
     }
 
+    /// Returns the name of the primary, for a twin that has settled.
+    pub(crate) fn primary(&self) -> Option<&str> {
+        let (name, _) = self.servers.iter().find(|(_, server)| server["isPrimary"] == true)?;
+        Some(name)
+    }
+
+    /// Returns the major version that the primary runs.
+    pub(crate) fn major_version(&self) -> Option<u64> {
+        self.servers[self.primary()?]["majorVersion"].as_u64()
+    }
+
     /// Whether any of its servers has started since an earlier sample.
     pub(crate) fn has_restarted_since(&self, earlier: &Self) -> bool {
         self.servers.iter().any(|(name, server)| {
@@ -176,6 +187,7 @@ impl Sample {
     /// A twin has a PATH of its own. In an image with several servers, that can lead to another one than the original's
     /// would, and an upgrade would seem to work that has not taken place.
     fn of_version(&self, twin: &Twin) -> Option<Obstacle> {
+        // An operator that names no version is too old to upgrade in place, and refuses such an image itself.
         let expected = (twin.major_version)(&self.resource)?;
         let (name, server) =
             self.servers.iter().find(|(_, server)| server["majorVersion"] != expected)?;

@@ -321,16 +321,20 @@ def test_setting_that_breaks_only_the_next_start_fails(stage: Stage, tmp_path: P
     assert_reports_agree(stage, tmp_path, "Failed", "could not set SSL protocol version range")
 
 
-def test_change_of_the_primary_cannot_pass_while_only_that_has_a_logical_slot(stage: Stage) -> None:
+@pytest.mark.parametrize("trial", ["switchover", "kill"])
+def test_nothing_that_can_move_the_primary_passes_while_only_that_has_a_logical_slot(stage: Stage, trial: str) -> None:
     system = stage.system
     assert isinstance(system, Postgres)
-    requests = {"resources": cpu_request("80m")}
-    is_crunchy = isinstance(system, Crunchy)
-    spec = {"instances": requests} if is_crunchy else requests | {"primaryUpdateMethod": "switchover"}
+    # Crunchy switches over in every rollout. For CloudNativePG, this change by itself replaces no pod.
+    if isinstance(system, Crunchy):
+        spec: Object = {"instances": {"resources": cpu_request("80m")}}
+    else:
+        spec = {"primaryUpdateMethod": "switchover"}
+    manifest = merged(last_applied(stage), {"spec": spec}) if trial == "switchover" else None
 
     system.sql(system.primary(), "SELECT pg_create_logical_replication_slot('consumer', 'pgoutput')")
     try:
-        result = rehearse(stage, merged(last_applied(stage), {"spec": spec}))
+        result = rehearse(stage, manifest)
     finally:
         system.sql(system.primary(), "SELECT pg_drop_replication_slot('consumer')")
 

@@ -2,13 +2,12 @@
 //!
 //! `run::rehearsal` decides, and this command reads the cluster for it and carries out its steps. `subject` reads what is to
 //! be tried, and `planning` plans the twin, which `restore` then creates. `watch` observes it, `steps` does the work on it,
-//! `slots` asks the original for what no twin has, and `summary` reports. Nothing here writes to the original.
+//! and `summary` reports. Nothing here writes to the original.
 
 mod subject;
 mod planning;
 mod watch;
 mod summary;
-mod slots;
 mod steps;
 
 use std::io::Write;

@@ -8,20 +8,20 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::planning::{PlannedChange, Work};
-use super::slots::{self, Transition};
 use super::summary::Record;
 use super::watch::{POLL_INTERVAL, Watch};
 use crate::api::experiment::status::{RunOutcome, RunPhase};
 use crate::base::object::Object;
+use crate::cli::commands::restore::server::Server;
 use crate::cluster::k8s::scratch::POD;
 use crate::model::inventory::{Inventory, Origin};
 use crate::recover::fields::items;
 use crate::recover::reason::NOT_ISOLATED;
-use crate::recover::twin::Twin;
 use crate::run::observed::ToolState;
 use crate::run::rehearsal::data::{self, CONTENT_QUERY, Content, DATABASES_QUERY};
 use crate::run::rehearsal::fault::{Fault, Means};
 use crate::run::rehearsal::obstacles::{Goal, Sample};
+use crate::run::rehearsal::slots::{SLOTS_QUERY, SlotRisk, Slots};
 use crate::run::rehearsal::{Conclusion, client};
 use crate::run::tool::chaos_mesh;
 
@@ -63,7 +63,7 @@ pub(super) async fn rehearse(
         Ok(settled) => settled,
         Err(conclusion) => return Ok(conclusion),
     };
-    record.end_waiting(&settled, planned.subject.twin);
+    record.end_waiting(&settled);
 
     let mut latest = settled.sample;
     if matches!(planned.work, Work::Change(_)) && !latest.has_restarted_since(&sample) {
@@ -74,27 +74,36 @@ pub(super) async fn rehearse(
     }
 
     let conclusion = check_data(watch, &latest, &before, record).await?;
+    let fault = match &planned.work {
+        Work::Fault(fault) => Some(*fault),
+        Work::Change(_) => None,
+    };
     if conclusion.outcome == RunOutcome::Passed
-        && let Some(transition) = transition(&sample, &latest, planned.subject.twin)
-        && let Some(doubt) = slots::doubt_after(transition, watch.restorer, &planned.original).await
+        && let Some(risk) = SlotRisk::of(planned.subject.twin, &sample, &latest, fault)
     {
-        return Ok(doubt);
+        let slots = slots_of_original(watch).await.map_err(|error| format!("{error:#}"));
+        return Ok(risk.doubt(slots).unwrap_or(conclusion));
     }
     Ok(conclusion)
 }
 
-fn transition(before: &Sample, after: &Sample, twin: &Twin) -> Option<Transition> {
-    let primary_of = |sample: &Sample| {
-        sample.members(twin).first().map(|primary| primary.reference().name.clone())
+async fn slots_of_original(watch: &Watch<'_, '_>) -> anyhow::Result<Slots> {
+    let original = &watch.planned.original;
+    let slots_of = async |server: &Server| {
+        let names = watch.restorer.select(server, "postgres", SLOTS_QUERY).await?;
+        anyhow::Ok(names.split_whitespace().map(str::to_owned).collect())
     };
 
-    if (twin.major_version)(&before.resource) != (twin.major_version)(&after.resource) {
-        Some(Transition::NewMajorVersion)
-    } else if primary_of(before) != primary_of(after) {
-        Some(Transition::NewPrimary)
-    } else {
-        None
+    let primary = original.primary().context("it has no primary that works")?;
+    let mut slots = Slots { of_primary: slots_of(&primary).await?, of_standbys: Vec::new() };
+
+    // Without a slot there is nothing to lose, even if a standby is down.
+    if !slots.of_primary.is_empty() {
+        for standby in original.members().filter(|member| member.pod != primary.pod) {
+            slots.of_standbys.push(slots_of(&standby).await?);
+        }
     }
+    Ok(slots)
 }
 
 /// Compares the data of a twin that has settled with what it had `before`, and with what its client wrote.

@@ -20,7 +20,6 @@ use crate::cli::terminal::columns::columns;
 use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::guard::deletion::annotate_object;
 use crate::recover::fields::merged;
-use crate::recover::twin::Twin;
 use crate::run::clients::{ClientView, seconds};
 use crate::run::rehearsal::Conclusion;
 use crate::run::rehearsal::client::{Attempt, PAUSE};
@@ -66,10 +65,6 @@ fn measure(attempts: &[Attempt]) -> Option<ClientsStatus> {
     })
 }
 
-fn primary_of(sample: &Sample, twin: &Twin) -> String {
-    sample.members(twin).first().map(|pod| pod.reference().name.clone()).unwrap_or_default()
-}
-
 impl Record {
     pub(super) fn new(planned: &Planned<'_>) -> Self {
         let mut record = Self {
@@ -107,7 +102,7 @@ impl Record {
         self.status["injectedAt"] = json!(Timestamp::now());
 
         self.attempts_before = Some(watch.attempts.len());
-        self.first_primary = primary_of(sample, watch.planned.subject.twin);
+        self.first_primary = sample.primary().unwrap_or_default().to_owned();
         self.note(RunPhase::Active, what);
     }
 
@@ -118,13 +113,13 @@ impl Record {
         self.status["recovery"] = json!({"clockStart": now, "deadline": deadline});
     }
 
-    pub(super) fn end_waiting(&mut self, settled: &Settled, twin: &Twin) {
+    pub(super) fn end_waiting(&mut self, settled: &Settled) {
         let [low, high] = settled
             .between
             .map(|time| time.saturating_duration_since(self.waiting_since).as_millis());
         self.status["recovery"]["milliseconds"] = json!({"low": low, "high": high});
 
-        let primary = primary_of(&settled.sample, twin);
+        let primary = settled.sample.primary().unwrap_or_default();
         let role =
             if primary == self.first_primary { "is still the primary" } else { "has taken over" };
         self.note(RunPhase::Verifying, &format!("all members work, and {primary} {role}"));
