@@ -2,7 +2,7 @@
 //!
 //! `recover::twin` plans the twin, and `room` says whether it fits. `change` and `fault` turn the user's file into what is
 //! done to the twin. `client` writes meanwhile, `obstacles` says whether the twin has settled, and `data` what is left.
-//! `slots` says what the same would do to the replication slots of the original.
+//! `outcome` gives the result, unless `slots` finds that the same would cost the original a replication slot.
 
 pub(crate) mod change;
 pub(crate) mod fault;
@@ -12,6 +12,7 @@ pub(crate) mod client;
 pub(crate) mod server_log;
 pub(crate) mod obstacles;
 pub(crate) mod data;
+pub(crate) mod outcome;
 pub(crate) mod slots;
 
 use crate::api::experiment::status::RunOutcome;

@@ -3,6 +3,8 @@
 The replica is the leader, and watches a simulated API server. Each pod in turn stops being ready, is deleted, is
 created again and becomes ready, and its owner's status follows. The figures are medians of five runs.
 Arguments replace the two numbers of databases.
+
+It then measures one pod's change in a namespace of 1,000 pods and in one of 10,000, while nothing else changes.
 """
 
 import http.client
@@ -158,7 +160,7 @@ def served(server: WatchedServer, allowed: Object) -> Iterator[Replica]:
                 run.kill()
 
 
-def delays(server: WatchedServer, replica: Replica) -> Iterator[float]:
+def delays(server: WatchedServer, replica: Replica, poll_interval: float = POLL_INTERVAL) -> Iterator[float]:
     """Yields the time from each change of a role to the first verdict that reflects it."""
     pauses = random.Random(2)
     end = time.monotonic() + SECONDS
@@ -171,7 +173,7 @@ def delays(server: WatchedServer, replica: Replica) -> Iterator[float]:
         server.send("MODIFIED", PROBED)
         while replica.allows_kill() != (role == "replica"):
             assert time.monotonic() < end + SECONDS, "the verdict did not follow the change"
-            time.sleep(POLL_INTERVAL)
+            time.sleep(poll_interval)
         yield time.monotonic() - start
 
 
@@ -204,6 +206,19 @@ def measure(databases: int) -> dict[str, float]:
         }
 
 
+def delay_in_namespace(pods: int) -> float:
+    """Returns the median time from a change to its verdict, in milliseconds, in a namespace of this size."""
+    objects = cluster(5)
+    present = sum(item["kind"] == "Pod" for item in objects)
+    for index in range((pods - present) // 3):
+        objects += workload(f"filler-{index}", "team-0", 3, {"app": f"filler-{index}"})
+
+    server = WatchedServer(objects)
+    with served(server, REVIEW) as replica:
+        # A pause between two requests would hide a delay of a few milliseconds.
+        return statistics.median(delays(server, replica, poll_interval=0)) * 1000
+
+
 if __name__ == "__main__":
     small, large = [int(argument) for argument in sys.argv[1:]] or [500, 5000]
     runs = [(measure(small), measure(large)) for _ in range(RUNS)]
@@ -213,3 +228,6 @@ if __name__ == "__main__":
         ratios = [second[name] / first[name] for first, second in runs]
         ratio = f"{statistics.median(ratios):.1f} ({min(ratios):.1f} to {max(ratios):.1f})"
         print(f"| {name} | {medians[0]:.1f} | {medians[1]:.1f} | {ratio} |")
+
+    usual, crowded = delay_in_namespace(1_000), delay_in_namespace(10_000)
+    print(f"\nIn a namespace of 1,000 pods: {usual:.1f} ms. Of 10,000: {crowded:.1f} ms, or {crowded / usual:.1f}x.")

@@ -9,7 +9,7 @@ use tokio::time::Instant;
 use super::planning::{Planned, Work};
 use super::watch::{Settled, Watch};
 use crate::api::experiment::RUN_KIND;
-use crate::api::experiment::clients::{ClientsStatus, ObjectivesSpec, WritesStatus};
+use crate::api::experiment::clients::{ClientsStatus, WritesStatus};
 use crate::api::experiment::status::{RunOutcome, RunPhase};
 use crate::api::policy::GROUP;
 use crate::base::advice::Advice;
@@ -20,10 +20,10 @@ use crate::cli::terminal::columns::columns;
 use crate::cluster::k8s::stored_runs::StoredRun;
 use crate::guard::deletion::annotate_object;
 use crate::recover::fields::merged;
-use crate::run::clients::{ClientView, seconds};
 use crate::run::rehearsal::Conclusion;
 use crate::run::rehearsal::client::{Attempt, PAUSE};
 use crate::run::rehearsal::obstacles::Sample;
+use crate::run::rehearsal::outcome::{self, Tried};
 use crate::server::probes::downtime::Downtime;
 
 pub(super) struct Record {
@@ -137,51 +137,15 @@ impl Record {
 
     /// Returns the result for a twin that has settled with its data.
     pub(super) fn conclude(&self, planned: &Planned<'_>, databases: usize) -> Conclusion {
-        let objectives = planned.subject.objectives;
-        let writes = self.clients.as_ref().and_then(|clients| clients.writes).unwrap_or_default();
-        if writes.lost > 0
-            && objectives.max_data_loss.is_none_or(|limit| seconds(writes.lost_seconds) > limit.0)
-        {
-            let message =
-                format!("{} of {} acknowledged writes are lost", writes.lost, writes.acknowledged);
-            return Conclusion::failed("WritesLost", &message);
-        }
-
-        // The client's time for a write is mostly that of its login, so it says nothing about latency.
-        let objectives = ObjectivesSpec { max_latency: None, ..objectives };
-        if let Some(miss) =
-            (ClientView { objectives, measured: self.clients.clone(), ..ClientView::default() })
-                .miss()
-        {
-            return Conclusion::failed(miss.reason, &miss.message);
-        }
-
-        let data = format!("its {databases} databases have their tables and extensions");
-        let last_event =
-            self.timeline.last().and_then(|entry| entry["what"].as_str()).unwrap_or_default();
-        match &planned.work {
-            Work::Change(planned) if !planned.change.left_out.is_empty() => {
-                Conclusion::inconclusive(
-                    "PartlyTried",
-                    &format!(
-                        "the rest works, but a twin cannot try {}",
-                        planned.change.left_out.join(", ")
-                    ),
-                )
-            }
-            Work::Change(_) => Conclusion::new(
-                RunOutcome::Passed,
-                "RolledOut",
-                &format!("every member runs with the change, and {data}"),
-            ),
-            Work::Fault(_) if self.evidence.is_none() => Conclusion::inconclusive(
-                "FaultNotObserved",
-                "Chaos Mesh reports the fault, but neither the members nor the client showed an effect",
-            ),
-            Work::Fault(_) => {
-                Conclusion::new(RunOutcome::Passed, "Recovered", &format!("{last_event}; {data}"))
-            }
-        }
+        let last_event = self.timeline.last().and_then(|entry| entry["what"].as_str());
+        let tried = match &planned.work {
+            Work::Change(planned) => Tried::Change { left_out: &planned.change.left_out },
+            Work::Fault(_) => Tried::Fault {
+                had_effect: self.evidence.is_some(),
+                recovery: last_event.unwrap_or_default(),
+            },
+        };
+        outcome::conclude(tried, self.clients.as_ref(), planned.subject.objectives, databases)
     }
 
     pub(super) fn report(
