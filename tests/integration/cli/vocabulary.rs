@@ -20,13 +20,14 @@ const LITERAL_DIRS: [&str; 6] = [
 
 /// The parts of those directories that no verdict on pseudonymized objects depends on. A word that is
 /// added changes the pseudonyms of the names that have it, so none is added without need.
-const NOT_COMPARING: [&str; 13] = [
+const NOT_COMPARING: [&str; 14] = [
     "src/api/backup_defaults.rs",
     "src/api/policy/permit.rs",
     "src/api/reason",
     "src/model/inventory/manifests/chart_defaults.rs",
     "src/model/inventory/manifests/helm.rs",
     "src/model/inventory/manifests/volume_requests.rs",
+    "src/run/rehearsal/",
     "src/run/supervise/",
     "/archive_warnings.rs",
     "/defaults.rs",
