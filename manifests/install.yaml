@@ -2695,10 +2695,10 @@ spec:
               permits:
                 description: |-
                   Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
-                  `minHealthy` or `database.quorum`, `rule NAME`, or the custom reason of a rule.
+                  `minHealthy` or `database.quorum`, `blackout NAME`, `rule NAME`, or the custom reason of a rule.
                 items:
                   maxLength: 322
-                  pattern: ^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$
+                  pattern: ^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+|blackout .+)$
                   type: string
                 maxItems: 64
                 minItems: 1

@@ -35,7 +35,7 @@ pub(super) struct Removal {
     pub(super) phrases: [String; 2],
 }
 
-fn is_same_file(one: &str, other: &str) -> bool {
+pub(super) fn is_same_file(one: &str, other: &str) -> bool {
     normalize(Path::new(one)) == normalize(Path::new(other))
 }
 

@@ -15,6 +15,7 @@ mod fallback;
 mod live_objects;
 mod comparison;
 mod removals;
+mod replacements;
 mod updates;
 
 // What it allows later commits.
@@ -134,7 +135,7 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
 
     let removed_secrets = removals::removed_secrets(&changes);
     for (cluster, declared) in &declared_after {
-        removals::find_replaceable(commit, *cluster, declared, &mut judgement);
+        replacements::find(commit, *cluster, declared, &mut judgement);
         removals::find_lost_secrets(commit, *cluster, declared, &removed_secrets, &mut judgement);
     }
 

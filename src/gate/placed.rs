@@ -18,6 +18,7 @@ const HELM_POLICY: &str = "helm.sh/resource-policy";
 const ARGO_HOOK: &str = "argocd.argoproj.io/hook";
 /// When a deployer recreates an object that it always recreates.
 pub(crate) const EVERY_SYNC: &str = "in every sync";
+pub(super) const ON_REJECTION: &str = "when the API server rejects a change to it, such as a typo";
 
 /// An object as it is deployed.
 #[derive(Clone)]
@@ -32,6 +33,13 @@ pub(crate) struct Placed {
     pub(crate) is_unrendered: bool,
     /// The positions of the clusters that it is applied to.
     pub(crate) clusters: Vec<usize>,
+}
+
+impl Placed {
+    /// Whether it is a hook of Argo CD or Helm, which its deployer skips, or deletes again.
+    pub(super) fn is_hook(&self) -> bool {
+        [ARGO_HOOK, "helm.sh/hook"].iter().any(|key| self.object.annotation(key).is_some())
+    }
 }
 
 /// A Kustomization, a HelmRelease, an Application, or one that an ApplicationSet generates.
@@ -199,13 +207,12 @@ impl Deployer {
 
     /// Returns the setting under which it may delete and recreate an object, and when it does.
     pub(crate) fn replacement(&self, object: &Object) -> Option<(String, &'static str)> {
-        const ON_ERROR: &str = "when the API server rejects a change to it, such as a typo";
         match self.kind() {
             "Kustomization" if has_flux_mark(object, "force", "enabled") => {
-                Some((format!("its annotation `{FLUX_PREFIX}/force`"), ON_ERROR))
+                Some((format!("its annotation `{FLUX_PREFIX}/force`"), ON_REJECTION))
             }
             "Kustomization" => (self.object.value()["spec"]["force"] == true)
-                .then(|| ("`spec.force: true`".to_owned(), ON_ERROR)),
+                .then(|| ("`spec.force: true`".to_owned(), ON_REJECTION)),
             "HelmRelease" => None,
             // By default, Argo CD deletes the last instance of a hook before it creates the next.
             _ if object.annotation(ARGO_HOOK).is_some_and(|phases| phases != "Skip") => {
@@ -216,7 +223,7 @@ impl Deployer {
                 let (options, when) = match (self.has_option(object, "Replace=true"), forces) {
                     (true, true) => ("Replace=true` and `Force=true", EVERY_SYNC),
                     (true, false) => ("Replace=true", "in any sync that a user forces"),
-                    (false, true) => ("Force=true", ON_ERROR),
+                    (false, true) => ("Force=true", ON_REJECTION),
                     (false, false) => return None,
                 };
                 Some((format!("the sync option `{options}`"), when))

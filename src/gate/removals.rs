@@ -3,22 +3,28 @@
 use std::collections::BTreeSet;
 
 use super::causes::with_cause;
-use super::changes::{Change, Removal};
+use super::changes::{Change, Removal, is_same_file};
 use super::comparison::{Comparison, Declared, sync_request};
 use super::fallback::judge_with_fallback;
 use super::live_objects::{advise_sync, claims_of_chart, resource_of, with_live_annotations};
-use super::placed::{Deployer, EVERY_SYNC, Placed, Pruning};
+use super::placed::{Deployer, Placed, Pruning};
 use super::updates::weigh_in;
 use super::world::verdict_with;
 use super::{Commit, Finding, Judgement};
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef};
 use crate::base::request::Request;
 use crate::guard::deletion;
 use crate::guard::deletion::confirmation::{CONFIRM, names};
 use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::guard::update::{self, declared_engine, is_release};
-use crate::model::inventory::{Inventory, chart_engine, declared_secret_name, is_rendered};
+use crate::model::inventory::{
+    Inventory, chart_engine, declared_secret_name, is_rendered, mounted_claims,
+};
+
+fn is_confirmed_for(object: &Object, database: &str) -> bool {
+    names(object.annotation(CONFIRM)).any(|listed| listed.rsplit('/').next() == Some(database))
+}
 
 impl Comparison<'_> {
     pub(super) fn of_removal(&self, old: &Placed, removal: &Removal) -> Vec<Verdict> {
@@ -36,6 +42,9 @@ impl Comparison<'_> {
             return vec![of_declared];
         }
 
+        if verdicts.is_empty() {
+            verdicts.extend(self.of_claim_with_dumps(&old.object, removal));
+        }
         if verdicts.is_empty() && removal.pruning != Pruning::Never && update::may_harm(&old.object)
         {
             verdicts.extend(self.judge_harms(&sync_request(
@@ -59,8 +68,7 @@ impl Comparison<'_> {
     /// Reports the removal of an object that declares a database. A cluster shows what that does, and so decides instead.
     fn of_declared_database(&self, old: &Object, removal: &Removal) -> Option<Verdict> {
         let name = &old.reference().name;
-        let is_confirmed =
-            names(old.annotation(CONFIRM)).any(|listed| listed.rsplit('/').next() == Some(name));
+        let is_confirmed = is_confirmed_for(old, name);
         if self.commit.has_cluster || removal.pruning == Pruning::Never || is_confirmed {
             return None;
         }
@@ -84,6 +92,67 @@ impl Comparison<'_> {
         Some(verdict_with(old, violation))
     }
 
+    /// Reports the removal of the claim that a database's dumps go to. Manifests do not show whether a dump has been taken,
+    /// so without a cluster the claim must be taken to hold some.
+    fn of_claim_with_dumps(&self, claim: &Object, removal: &Removal) -> Option<Verdict> {
+        if !claim.is("", "PersistentVolumeClaim")
+            || self.commit.has_cluster
+            || removal.pruning == Pruning::Never
+        {
+            return None;
+        }
+
+        let ObjectRef { namespace, name, .. } = claim.reference();
+        let mut writers = Vec::new();
+        for object in self.declared.objects.iter().map(|placed| &placed.object) {
+            let reference = object.reference();
+            if reference.namespace == *namespace && mounted_claims(object).any(|own| own == name) {
+                writers.push((reference.namespace.clone(), reference.name.clone()));
+            }
+        }
+        let (_, group) = self.declared.inventory().groups_in(namespace).find(|(_, group)| {
+            let cron_job = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
+            cron_job.is_some_and(|cron_job| writers.contains(cron_job))
+        })?;
+        if is_confirmed_for(claim, &group.name) {
+            return None;
+        }
+
+        let violation = Violation {
+            message: format!("{}; it holds the dumps of {group}", removal.cause()),
+            remedy: format!(
+                "if they may be lost or have been copied, first merge a commit that gives it the annotation `{CONFIRM}: {}`",
+                group.name
+            ).into(),
+            enforcement: Enforcement::Deny,
+            ..Violation::new(Reason::DeletionUnconfirmed)
+        };
+        Some(verdict_with(claim, violation))
+    }
+
+    /// A confirmation in a file that overlays share would also admit the removal from those that keep the object.
+    fn warn_of_shared_file(&self, verdict: &mut Verdict, old: &Placed) {
+        let mut violations = verdict.violations.iter_mut();
+        let Some(denial) = violations.find(|found| found.reason == Reason::DeletionUnconfirmed)
+        else {
+            return;
+        };
+
+        let is_kept_elsewhere = self.commit.after.objects.iter().any(|other| {
+            other.is_applied
+                && other.part != old.part
+                && other.object.reference() == old.object.reference()
+                && is_same_file(&other.source.file, &old.source.file)
+        });
+        if is_kept_elsewhere {
+            let advice = format!(
+                "other overlays deploy this file too, so add any annotation with a patch for only what {} deploys",
+                old.part.display()
+            );
+            denial.remedy = std::mem::take(&mut denial.remedy).next(advice);
+        }
+    }
+
     fn of_deletion(&self, old: &Placed, removal: &Removal) -> Vec<Verdict> {
         if let Some(release) = Deployer::from_placed(old) {
             return self.uninstallation(old, &release, removal);
@@ -103,7 +172,9 @@ impl Comparison<'_> {
         if let Some(cluster) = self.cluster() {
             advise_sync(&mut verdict, &old.object, cluster);
         }
-        vec![Self::pruned(verdict, removal, old.deployer.as_ref())]
+        let mut verdict = Self::pruned(verdict, removal, old.deployer.as_ref());
+        self.warn_of_shared_file(&mut verdict, old);
+        vec![verdict]
     }
 
     /// Judges the removal of a release whose chart is not in the repository.
@@ -196,59 +267,6 @@ impl Comparison<'_> {
         };
         with_cause(verdict, &removal.cause(), strictest)
     }
-}
-
-/// Reports each database of a cluster that its deployer may now delete and recreate, if that would destroy its data.
-pub(super) fn find_replaceable(
-    commit: &Commit<'_>,
-    cluster: usize,
-    declared: &Declared<'_>,
-    judgement: &mut Judgement,
-) {
-    let is_replaced = |placed: &Placed| {
-        let deployer = placed.deployer.as_ref();
-        deployer.is_some_and(|deployer| deployer.replacement(&placed.object).is_some())
-    };
-
-    for new in &declared.objects {
-        let has_data =
-            !new.object.reference().namespace.is_empty() && deletion::may_hold_data(&new.object);
-        if !is_replaced(new) || !has_data {
-            continue;
-        }
-        if commit.before.objects.iter().any(|old| old.object == new.object && is_replaced(old)) {
-            continue;
-        }
-
-        let inventory = match commit.world_after(cluster) {
-            Some(world) if commit.has_cluster => world.inventory,
-            Some(_) | None => declared.inventory(),
-        };
-        judgement.findings.extend(replacement(new, inventory));
-    }
-}
-
-fn replacement(new: &Placed, inventory: &Inventory) -> Option<Finding> {
-    let deployer = new.deployer.as_ref()?;
-    let (setting, when) = deployer.replacement(&new.object)?;
-
-    let deletion = sync_request(&new.object, None, Some(deployer));
-    let inventory = deletion::inventory_for(&deletion, inventory);
-    let losses = deletion::losses(&deletion, &inventory);
-    let loss = losses.iter().find(|loss| loss.is_destructive())?;
-
-    let violation = Violation {
-        message: format!(
-            "with {setting}, {deployer} deletes and recreates it {when}; that {}",
-            loss.describe()
-        ),
-        remedy: "remove that setting, or give it only to the objects that need it, such as Jobs"
-            .into(),
-        // The others need a mistake or a user's decision first.
-        enforcement: if when == EVERY_SYNC { Enforcement::Deny } else { Enforcement::Warn },
-        ..Violation::new(Reason::DatabaseReplaceable)
-    };
-    Some(Finding::of(new.source.clone(), &new.object, violation))
 }
 
 /// Returns the objects that a sync deletes and that are or make a Secret, each with the name of that.

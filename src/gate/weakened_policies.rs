@@ -199,7 +199,8 @@ fn find(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {
 fn as_deployed(base: &[Placed], head: &[Placed]) -> Vec<WeakenedPolicy> {
     fn deployed(all: &[Placed]) -> Vec<&Placed> {
         let is_own = |object: &Object| object.is(GROUP, POLICY) || object.is(GROUP, EXEMPTION);
-        all.iter().filter(|placed| placed.deployer.is_some() && is_own(&placed.object)).collect()
+        let stays = |placed: &Placed| placed.deployer.is_some() && !placed.is_hook();
+        all.iter().filter(|placed| stays(placed) && is_own(&placed.object)).collect()
     }
     fn name(placed: &Placed) -> &str {
         &placed.object.reference().name

@@ -69,7 +69,7 @@ macro_rules! schemas {
 }
 
 const DURATION_PATTERN: &str = r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$";
-const PERMIT_PATTERN: &str = "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$";
+const PERMIT_PATTERN: &str = "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+|blackout .+)$";
 
 schemas! {
     DurationString: json_schema!({

@@ -48,7 +48,7 @@ pub struct ExemptionSpec {
     #[schemars(length(min = 1, max = 64))]
     pub(crate) policies: Vec<String>,
     /// Violations to lift, as denials print them: a reason such as `QuorumLost`, a limit such as
-    /// `minHealthy` or `database.quorum`, `rule NAME`, or the custom reason of a rule.
+    /// `minHealthy` or `database.quorum`, `blackout NAME`, `rule NAME`, or the custom reason of a rule.
     #[schemars(length(min = 1, max = 64))]
     pub(crate) permits: Vec<Permit>,
     /// Confirms that the primary of a database may be hit. Must be set if and only if `permits`

@@ -6,6 +6,9 @@ use crate::chaos::Action;
 /// Prefix of the name of a rule, as in `rule owner`.
 pub(crate) const RULE: &str = "rule ";
 
+/// Prefix of the name of a blackout, as in `blackout freeze`.
+const BLACKOUT: &str = "blackout ";
+
 /// The limit that protects the primary of a database.
 const PRIMARY_LIMIT: &str = "database.primary";
 
@@ -72,13 +75,19 @@ pub(crate) fn is_built_in(name: &str) -> bool {
     built_in().any(|it| it == name) || Action::ALL.iter().any(|it| Some(it.name()) == action)
 }
 
-/// Returns true if `name` is built in, or could be a rule or the custom reason of one.
+/// Returns the permit for one blackout.
+pub(crate) fn of_blackout(name: &str) -> String {
+    format!("{BLACKOUT}{name}")
+}
+
+/// Returns true if `name` is built in, or could be a blackout, a rule or the custom reason of one.
 pub(crate) fn is_valid(name: &str) -> bool {
     let is_custom = is_reason(name) && !Reason::is_reserved(name);
     let is_name = |c: char| c.is_ascii_alphanumeric() || "_./-".contains(c);
     let rule = name.strip_prefix(RULE);
     let is_rule = rule.is_some_and(|it| !it.is_empty() && it.chars().all(is_name));
-    is_built_in(name) || is_custom || is_rule
+    let is_blackout = name.strip_prefix(BLACKOUT).is_some_and(|blackout| !blackout.is_empty());
+    is_built_in(name) || is_custom || is_rule || is_blackout
 }
 
 /// Returns true if `permit` lifts a violation with this reason and limit.

@@ -230,6 +230,16 @@ impl Windows {
         self.blackouts.iter().filter(move |blackout| blackout.period.end_at(now).is_some())
     }
 
+    /// Returns the names of the blackouts that overlap something which starts at `now` and lasts `duration`.
+    pub(crate) fn blackouts_within(&self, now: Timestamp, duration: Duration) -> Vec<String> {
+        let end = saturating_add(now, duration);
+        let overlapping = self.blackouts.iter().filter(|blackout| {
+            blackout.period.end_at(now).is_some()
+                || blackout.period.start_after(now).is_some_and(|start| start < end)
+        });
+        overlapping.map(|blackout| blackout.name.clone()).collect()
+    }
+
     /// Returns why chaos is not allowed at `now`, and when that reason ends. Blackouts take
     /// precedence over allowed hours, and the blackout that ends last is reported.
     fn closed_reason_at(&self, now: Timestamp) -> Option<(ClosedReason, Option<Timestamp>)> {

@@ -87,8 +87,11 @@ impl PolicyOverride {
         files.validate()?;
         let set = compile(&objects)?;
         let defaults = backup_defaults(&objects);
-        let has_only_profiles = set.is_empty() && defaults.is_empty();
-        if has_only_profiles && profiles.is_empty() {
+        if set.is_empty()
+            && set.exemptions().is_empty()
+            && defaults.is_empty()
+            && profiles.is_empty()
+        {
             bail!("no BlastRadiusPolicy in {}, expected at least one", paths.join(", "));
         }
         Ok(Self {

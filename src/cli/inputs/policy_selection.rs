@@ -28,6 +28,13 @@ pub(crate) struct PolicySelection {
     unrelaxed: Vec<String>,
 }
 
+/// Whether a policy is meant to relax a built-in one, but does not start from its limits.
+fn is_replacement_without_edition(object: &Object) -> bool {
+    built_in_policies().iter().any(|built_in| is_namesake(built_in, object))
+        && reason_of(object).is_some()
+        && Edition::of(object).is_none()
+}
+
 impl PolicySelection {
     pub(crate) fn of(given: &PolicyOverride, world: WorldPolicies) -> Self {
         let is_unknown = world.is_unknown();
@@ -209,6 +216,13 @@ impl PolicySelection {
         if !unsynced.is_empty() {
             remarks.push(format!(
                 "note: these Exemptions apply once they have synced, and you have replaced the snapshot if you use one: {unsynced}"
+            ));
+        }
+        for own in self.candidates.iter().filter(|own| is_replacement_without_edition(&own.object))
+        {
+            remarks.push(format!(
+                "warning: your policy {} lacks `edition: 2027`, so the built-in one still applies here; in a cluster yours replaces it, and keeps none of its limits",
+                own.name()
             ));
         }
         for built_in in self.applied().filter(|candidate| candidate.source == PolicySource::BuiltIn)

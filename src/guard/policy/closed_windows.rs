@@ -26,7 +26,9 @@ pub(crate) struct ClosedWindow {
     pub(crate) now: bool,
     /// True if running experiments are stopped.
     pub(crate) halts: bool,
-    reason: Reason,
+    pub(super) reason: Reason,
+    /// The names of all blackouts that chaos would run in.
+    pub(super) blackouts: Vec<String>,
 }
 
 /// The object and user that would start chaos, as exemptions match them.
@@ -114,7 +116,7 @@ pub(crate) fn closed_for(
         let mut exemptions = policies.exemptions().iter();
         !exemptions.any(|by| {
             !by.awaits_approval(&it.policy, &targets, policies, inventory)
-                && by.opens_window(&it.policy, it.reason, requester, start)
+                && by.opens_window(it, requester, start)
         })
     };
     worst_first(blocking.filter(is_not_exempted).collect())
@@ -172,6 +174,7 @@ fn unknown_backup_schedule(policy: &Policy, error: &Unreadable) -> ClosedWindow 
         now: true,
         halts: false,
         reason: Reason::Blackout,
+        blackouts: Vec::new(),
         policy,
     }
 }
@@ -189,6 +192,7 @@ fn closed_by(
         now: false,
         halts: false,
         reason: reason(by),
+        blackouts: windows.blackouts_within(now, within),
     };
     if let Some(closed) = windows.closed(now) {
         let until = closed.until.map(|until| format!(" until {until}"));

@@ -5,6 +5,7 @@ use std::time::Duration;
 use jiff::{SignedDuration, Timestamp};
 
 use super::account::{matches_glob, matches_user};
+use super::closed_windows::ClosedWindow;
 use super::context::starts_later;
 use super::{Policy, PolicyCase, PolicySet, Reason, Requester, Violation};
 use crate::api::common::values::ActionName;
@@ -178,33 +179,46 @@ impl Exemption {
         approval_hint(&self.name)
     }
 
-    /// Returns true if the exemption admits a requester although a window of `policy` is closed
-    /// with `reason`.
+    /// Returns true if the exemption admits a requester although this window is closed.
     #[must_use]
     pub(super) fn opens_window(
         &self,
-        policy: &str,
-        reason: Reason,
+        window: &ClosedWindow,
         requester: Requester<'_>,
         now: Timestamp,
     ) -> bool {
-        let limit = if reason == Reason::Blackout { "windows.blackouts" } else { "windows.allow" };
-        self.covers(policy, reason.name(), limit, now)
+        let ClosedWindow { policy, reason, blackouts, .. } = window;
+        let limit = if *reason == Reason::Blackout { "windows.blackouts" } else { "windows.allow" };
+        self.covers(policy, (reason.name(), limit), blackouts, now)
             && self.matches_object(requester.object)
             && self.matches_user(requester.user)
     }
 
     fn covers_violation(&self, violation: &Violation, now: Timestamp) -> bool {
-        let Violation { policy, limit, .. } = violation;
-        self.covers(policy, violation.reason_name(), limit, now)
+        let Violation { policy, limit, blackouts, .. } = violation;
+        self.covers(policy, (violation.reason_name(), limit), blackouts, now)
     }
 
-    /// Returns true if the exemption is active and permits this reason or limit under this policy.
-    fn covers(&self, policy: &str, reason: &str, limit: &str, now: Timestamp) -> bool {
-        let mut permits = self.spec.permits.iter();
-        self.is_active(now)
-            && self.spec.policies.iter().any(|it| it == policy)
-            && permits.any(|it| permit::covers(&it.0, reason, limit))
+    /// Returns true if the exemption is active under this policy, and permits the reason, the limit, or each of the
+    /// blackouts by its name.
+    fn covers(
+        &self,
+        policy: &str,
+        (reason, limit): (&str, &str),
+        blackouts: &[String],
+        now: Timestamp,
+    ) -> bool {
+        if !self.is_active(now) || self.spec.policies.iter().all(|listed| listed != policy) {
+            return false;
+        }
+
+        let permits = || self.spec.permits.iter().map(|listed| listed.0.as_str());
+        let is_named = |blackout: &String| {
+            let wanted = permit::of_blackout(blackout);
+            permits().any(|listed| listed == wanted)
+        };
+        permits().any(|listed| permit::covers(listed, reason, limit))
+            || !blackouts.is_empty() && blackouts.iter().all(is_named)
     }
 
     /// Returns an explanation if the experiment would outlast the exemption, unless
@@ -462,6 +476,30 @@ mod tests {
         assert!(!lifts(exemption(), "2026-11-21T16:55:01Z"));
         assert!(!lifts(exemption(), "2026-11-21T09:59:59Z"));
         assert!(!lifts(exemption(), "2026-11-21T17:00:00Z"));
+    }
+
+    #[test]
+    fn exemption_for_one_blackout_lifts_no_other() {
+        let blackout = |name: &str, from: &str| json!({"name": name, "from": format!("2026-11-21T{from}:00Z"), "to": "2026-11-21T16:00:00Z"});
+        let windows =
+            json!({"blackouts": [blackout("audit", "12:00"), blackout("freeze", "13:00")]});
+
+        for (permits, time, is_lifted) in [
+            (json!(["blackout audit"]), "12:30", true),
+            (json!(["blackout audit"]), "12:58", false),
+            (json!(["blackout freeze"]), "13:30", false),
+            (json!(["blackout audit", "blackout freeze"]), "13:30", true),
+            (json!(["Blackout"]), "13:30", true),
+        ] {
+            let mut fixture = Fixture::new(10, 1);
+            fixture.request.user.groups.push("dba".to_owned());
+            fixture.now = format!("2026-11-21T{time}:00Z").parse().unwrap();
+            let objects =
+                [policy(&json!({"windows": windows})), object(with("permits", permits.clone()))];
+
+            let violations = evaluate(&PolicySet::compile(&objects).unwrap(), &fixture.case());
+            assert_eq!(violations[0].exempted_by.is_some(), is_lifted, "{permits} at {time}");
+        }
     }
 
     #[test]

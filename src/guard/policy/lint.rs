@@ -2,6 +2,7 @@
 //! that names a policy or reason that does not exist.
 
 use super::spelling::{did_you_mean, nearest};
+use super::windows::PolicyWindows;
 use super::{Policy, PolicySet};
 use crate::api::policy::permit;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
@@ -27,6 +28,9 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     let own = PolicySet::compile([object]).unwrap_or_default();
     let policies = own.policies().iter();
     let mut lints: Vec<Lint> = policies.filter_map(|it| unmatched(it, inventory)).collect();
+    if lints.is_empty() {
+        lints.extend(own.policies().iter().filter_map(|policy| misspelled(policy, inventory)));
+    }
     lints.extend(own.policies().first().and_then(|policy| ignored_namespace(policy, object)));
     lints.extend(own.exemptions().iter().filter_map(|exemption| unapproved(exemption, known)));
     // Nothing can be said to be missing from a set that is incomplete.
@@ -54,6 +58,20 @@ fn unmatched(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
     (!PolicySet::built_in().policies().iter().any(is_same)).then(|| Lint {
         field: format!("spec.protects.{field}"),
         message: format!("policy {} selects {problem}", policy.name).into(),
+    })
+}
+
+/// Returns a lint if a policy selects some of its namespaces, and seems to miss another by a typo.
+fn misspelled(policy: &Policy, inventory: &Inventory) -> Option<Lint> {
+    let (listed, meant) = policy.protects.misspelled_namespace(inventory)?;
+    Some(Lint {
+        field: "spec.protects.namespaces".to_owned(),
+        message: format!(
+            "policy {} names the unknown namespace {listed:?}{}",
+            policy.name,
+            did_you_mean(Some(meant))
+        )
+        .into(),
     })
 }
 
@@ -112,13 +130,17 @@ fn unknown_policies(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint
 
 fn unknown_permits(exemption: &super::Exemption, known: &[&Policy]) -> Vec<Lint> {
     let spec = exemption.spec();
-    let named = known.iter().filter(|it| spec.policies.contains(&it.name));
-    let of_rules: Vec<String> = named.flat_map(|it| it.rules.permits()).collect();
+    let mut of_policies: Vec<String> = Vec::new();
+    for policy in known.iter().filter(|policy| spec.policies.contains(&policy.name)) {
+        of_policies.extend(policy.rules.permits());
+        of_policies.extend(policy.windows.iter().flat_map(PolicyWindows::permits));
+    }
+
     let listed = spec.permits.iter().map(|it| &it.0).enumerate();
-    let unknown = listed.filter(|(_, it)| !permit::is_built_in(it) && !of_rules.contains(it));
+    let unknown = listed.filter(|(_, it)| !permit::is_built_in(it) && !of_policies.contains(it));
     let lint = |(index, name): (usize, &String)| {
         let mut candidates: Vec<&str> = permit::built_in().collect();
-        candidates.extend(of_rules.iter().map(String::as_str));
+        candidates.extend(of_policies.iter().map(String::as_str));
         Lint {
             field: format!("spec.permits[{index}]"),
             message: format!(
@@ -200,6 +222,20 @@ mod tests {
         for protects in [json!({}), json!({"namespaces": ["shop", "elsewhere"]})] {
             assert_eq!(of_protects(&protects, &shop()), [""; 0]);
         }
+    }
+
+    #[test]
+    fn typo_in_a_list_of_namespaces_is_reported() {
+        let of = |names: &[&str]| of_protects(&json!({"namespaces": names}), &shop());
+        assert_eq!(
+            of(&["shop", "idel"]),
+            [
+                "spec.protects.namespaces: policy production names the unknown namespace \"idel\"; did you mean `idle`?"
+            ]
+        );
+        // A numbered namespace may only be in another cluster, and one that is listed too is not missed.
+        assert_eq!(of(&["shop", "idle2"]), [""; 0]);
+        assert_eq!(of(&["shop", "idle", "idel"]), [""; 0]);
     }
 
     #[test]

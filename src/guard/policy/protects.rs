@@ -7,7 +7,7 @@ use super::spelling::{did_you_mean, nearest};
 use crate::api::policy::{ExceptedDatabase, Protects};
 use crate::base::object::{Field, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
-use crate::base::selector_text::{read_namespaces, read_valid};
+use crate::base::selector_text::{NAMESPACE_NAME_LABEL, read_namespaces, read_valid};
 use crate::model::assessment::ephemeral_engine;
 use crate::model::inventory::Declared;
 use crate::model::inventory::{
@@ -108,6 +108,31 @@ impl ProtectedSelector {
         let kinds = self.databases.as_ref()?.join(", ");
         let problem = format!("no database: no selected pod belongs to one of the kinds [{kinds}]");
         Some(("databases", problem))
+    }
+
+    /// Returns a listed namespace that does not exist, with an unlisted one whose name is one letter away.
+    pub(super) fn misspelled_namespace<'s>(
+        &'s self,
+        inventory: &'s Inventory,
+    ) -> Option<(&'s str, &'s str)> {
+        let by_name = self.namespaces.requirements.iter().find(|requirement| {
+            requirement.key == NAMESPACE_NAME_LABEL && requirement.operator == Operator::In
+        })?;
+
+        // Namespaces that differ in a number are siblings, such as team-1 and team-2.
+        let digits = |name: &str| name.chars().filter(char::is_ascii_digit).collect::<String>();
+        for listed in by_name.values.iter().filter(|name| inventory.namespace(name).is_none()) {
+            let mut existing = inventory.namespaces().map(|(name, _)| name);
+            let meant = existing.find(|name| {
+                strsim::osa_distance(listed, name) == 1
+                    && digits(listed) == digits(name)
+                    && by_name.values.iter().all(|other| other != name)
+            });
+            if let Some(meant) = meant {
+                return Some((listed, meant));
+            }
+        }
+        None
     }
 
     /// Returns the selectors on namespaces and on pods, unless only databases are protected.

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use jiff::Timestamp;
 use serde_json::Value;
 
 use crate::base::calendar::parse_own_duration;
@@ -22,6 +23,8 @@ enum Order {
     Permits,
     /// A list with more entries is stricter.
     Forbids,
+    /// More or longer blackouts are stricter.
+    Blackouts,
     /// Each value allows something that the others deny.
     Unordered,
     /// Both of the other values are stricter than `Either`.
@@ -92,7 +95,7 @@ const ORDERS: &[(&str, Order)] = &[
     ("teams.trustedNamespaces", Order::Elsewhere),
     ("updates.whenHarmful", WARN_OR_DENY),
     ("windows.allow", Order::Hours),
-    ("windows.blackouts", Order::Forbids),
+    ("windows.blackouts", Order::Blackouts),
     ("windows.timeZone", Order::Unordered),
 ];
 
@@ -207,9 +210,10 @@ impl Order {
             Self::Permits => {
                 new.is_array() && entries(new).iter().all(|entry| entries(old).contains(entry))
             }
-            Self::Forbids => entries(old).iter().all(|entry| {
-                entries(new).iter().any(|kept| without_unset(kept) == without_unset(entry))
-            }),
+            Self::Forbids => entries(old).iter().all(|entry| entries(new).contains(entry)),
+            Self::Blackouts => entries(old)
+                .iter()
+                .all(|blackout| entries(new).iter().any(|kept| is_extension_of(kept, blackout))),
             Self::Unordered => false,
             Self::Scope => old == "Either",
             Self::Hours => {
@@ -221,13 +225,19 @@ impl Order {
     }
 }
 
-/// Removes the switches that are off, which the API server adds to an entry.
-fn without_unset(entry: &Value) -> Value {
-    let mut entry = entry.clone();
-    if let Value::Object(fields) = &mut entry {
-        fields.retain(|_, value| *value != false);
-    }
-    entry
+/// Whether a blackout is the old one, or differs from that only by an earlier start or a later end.
+fn is_extension_of(new: &Value, old: &Value) -> bool {
+    let time = |blackout: &Value, end: &str| blackout[end].as_str()?.parse::<Timestamp>().ok();
+    let other_fields = |blackout: &Value| {
+        let mut fields = blackout.as_object().cloned().unwrap_or_default();
+        // The API server adds the switches that are off.
+        fields.retain(|name, value| name != "from" && name != "to" && *value != false);
+        fields
+    };
+
+    other_fields(new) == other_fields(old)
+        && time(new, "from") <= time(old, "from")
+        && time(new, "to") >= time(old, "to")
 }
 
 /// Reads a number, a percentage or a duration.
@@ -293,6 +303,21 @@ mod tests {
         unordered_settings("", spec_schema(POLICY).unwrap(), &mut found);
         found.retain(|path| !path.starts_with("protects."));
         assert_eq!(found, ["edition", "enforcement", "matchConditions", "rules", "variables"]);
+    }
+
+    #[test]
+    fn freeze_may_grow_at_either_end_but_not_shrink() {
+        let freeze = |from: u8, to: u8| {
+            let day = |day: u8| format!("2027-12-{day}T00:00:00Z");
+            serde_json::json!([{"name": "freeze", "from": day(from), "to": day(to)}])
+        };
+
+        for (from, to, is_relaxed) in
+            [(11, 20, false), (12, 21, false), (13, 20, true), (11, 19, true)]
+        {
+            let found = relaxations("windows.blackouts", &freeze(12, 20), &freeze(from, to));
+            assert_eq!(!found.is_empty(), is_relaxed, "{from} to {to}");
+        }
     }
 
     #[test]

@@ -62,17 +62,23 @@ pub struct Violation {
     pub group: Option<GroupId>,
     /// Name of the exemption that lifts the violation, if any.
     pub exempted_by: Option<String>,
+    /// For a `Blackout`, the names of all blackouts that the fault would run in.
+    pub blackouts: Vec<String>,
 }
 
 impl Violation {
-    /// Returns the permit that lifts this violation and the fewest others.
-    pub(crate) fn narrowest_permit(&self) -> &str {
+    /// Returns the permits that together lift this violation, and the fewest others.
+    pub(crate) fn narrowest_permits(&self) -> Vec<String> {
+        if !self.blackouts.is_empty() {
+            return self.blackouts.iter().map(|name| permit::of_blackout(name)).collect();
+        }
+
         let has_several_limits =
             [Reason::BackupStale, Reason::IntensityExceeded, Reason::RuleNotKept];
         if has_several_limits.contains(&self.reason) && permit::is_valid(&self.limit) {
-            &self.limit
+            vec![self.limit.clone()]
         } else {
-            self.reason_name()
+            vec![self.reason_name().to_owned()]
         }
     }
 
@@ -91,6 +97,7 @@ impl Violation {
             enforcement: Enforcement::Deny,
             group: None,
             exempted_by: None,
+            blackouts: Vec::new(),
         }
     }
 

@@ -8,6 +8,7 @@ use jiff::civil::Weekday;
 use jiff::tz::TimeZone;
 
 use super::{PolicySet, Reason};
+use crate::api::policy::permit;
 use crate::api::policy::windows::{BlackoutSpec, Day, Hours, WindowsSpec};
 use crate::base::calendar::{
     AllowedHours, Blackout, BlackoutPeriod, ClosedReason, WindowError, Windows, zone,
@@ -140,6 +141,19 @@ impl PolicyWindows {
     /// Returns the allowed hours and the blackouts.
     pub(super) fn parts(&self) -> [&Windows; 2] {
         [&self.hours, &self.blackouts]
+    }
+
+    /// Returns the time at which a part that is closed now is open again, together with the hours and the blackouts.
+    pub(super) fn opens_after(&self, part: &Windows, now: Timestamp) -> Option<Timestamp> {
+        let blackouts = [&self.blackouts.blackouts[..], &part.blackouts[..]].concat();
+        Windows { blackouts, ..self.hours.clone() }.closed(now)?.until
+    }
+
+    /// Returns the permit for each blackout.
+    pub(super) fn permits(&self) -> impl Iterator<Item = String> {
+        let own = self.blackouts.blackouts.iter().map(|blackout| &blackout.name);
+        let of_backups = self.backups.iter().map(|blackout| &blackout.name);
+        own.chain(of_backups).map(|name| permit::of_blackout(name))
     }
 
     /// Returns the blackouts for a database's scheduled backups, or an error if a backup schedule

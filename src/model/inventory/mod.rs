@@ -79,6 +79,7 @@ pub(crate) use manifests::planned_backups::{BackupLink, PlannedBackup};
 pub(crate) use manifests::secrets::{declared_secret_name, is_about_backups};
 pub(crate) use objects::budget::DisruptionBudget;
 pub(crate) use objects::budget::PdbSpec;
+pub(crate) use objects::claims::mounted_claims;
 pub(crate) use objects::claims::quantity_bytes;
 pub(crate) use objects::container_trouble::{ContainerTrouble, START_FAILURES};
 pub(crate) use objects::empty::EmptyWorkload;

@@ -204,6 +204,8 @@ fn yaml_test_errors_include_their_location() {
         assert_rejected("a.yaml", &text, expected);
     }
     assert_rejected("a.yaml", "tests: [\n", "a.yaml:");
+    let misspelled = "test:\n- {name: a, object: half.yaml, expect: {decision: Deny}}\n";
+    assert_rejected("a.yaml", misspelled, "unknown field `test`");
     assert_rejected(
         "a.yaml",
         &kill_one(),

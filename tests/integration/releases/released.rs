@@ -36,7 +36,11 @@ const WIDENED: &[(&str, &str)] = &[
         "!has(oldSelf.abort) || !oldSelf.abort || has(self.abort) && self.abort",
     ),
     (r"^([0-9]+(\.[0-9]+)?(ms|s|m|h))+$", r"^([0-9]+(\.[0-9]+)?(ms|s|m|h|d|w))+$"),
-    ("^[A-Z][A-Za-z0-9]*$", "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$"),
+    ("^[A-Z][A-Za-z0-9]*$", "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+|blackout .+)$"),
+    (
+        "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+)$",
+        "^([A-Za-z][A-Za-z0-9.]*|rule [A-Za-z0-9_./-]+|blackout .+)$",
+    ),
     // The released pattern of `permits` rejects `database.primary`.
     (
         "has(self.primary) == self.permits.exists(reason, reason == 'PrimaryAtRisk')",

@@ -68,14 +68,16 @@ fn namespace_accepts_a_risk_for_all_databases_or_for_a_selector() {
 
 #[test]
 fn typo_in_the_key_of_a_selector_accepts_nothing() {
-    let mut world = World::with_postgres(&[0, 1, 2]);
-    let annotations = json!({"firebreak.dev/accept-risk.NoBackup": "2027-01-01 previews", "firebreak.dev/accept-risk-for.Nobackup": "tier=preview"});
-    world.objects.push(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db", "annotations": annotations}}));
-    assert_output(
-        &world.risks(&["--fail-on=high"]),
-        1,
-        &["Critical NoBackup", "belongs to no acceptance"],
-    );
+    for key in ["firebreak.dev/accept-risk-for.Nobackup", "firebreak.dev/accept-risk-for"] {
+        let mut world = World::with_postgres(&[0, 1, 2]);
+        let annotations = json!({"firebreak.dev/accept-risk.NoBackup": "2027-01-01 previews", key: "tier=preview"});
+        world.objects.push(json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "db", "annotations": annotations}}));
+        assert_output(
+            &world.risks(&["--fail-on=high"]),
+            1,
+            &["Critical NoBackup", "belongs to no acceptance"],
+        );
+    }
 }
 
 #[test]

@@ -107,7 +107,7 @@ async fn violations(
         let (label, message) = cause.message.strip_prefix("policy ")?.split_once(": ")?;
         Some(Lifted {
             policy: label.split_once(", ")?.0.to_owned(),
-            permit: cause.reason.clone(),
+            permits: vec![cause.reason.clone()],
             message: format!("{}: {message}", cause.reason),
         })
     });

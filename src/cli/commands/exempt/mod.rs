@@ -115,7 +115,7 @@ struct Denial {
 /// A violation, as far as an Exemption names it.
 struct Lifted {
     policy: String,
-    permit: String,
+    permits: Vec<String>,
     message: String,
 }
 
@@ -123,7 +123,7 @@ impl From<&Violation> for Lifted {
     fn from(violation: &Violation) -> Self {
         Self {
             policy: violation.policy.clone(),
-            permit: violation.narrowest_permit().to_owned(),
+            permits: violation.narrowest_permits(),
             message: describe(violation),
         }
     }

@@ -35,7 +35,8 @@ impl Terms<'_> {
         let name =
             names.next(&object.name, &from.strftime("%Y%m%d-%H%M%S").to_string(), MAX_NAME_LEN);
         let policies: BTreeSet<&str> = lifted.iter().map(|one| one.policy.as_str()).collect();
-        let mut permits: BTreeSet<&str> = lifted.iter().map(|one| one.permit.as_str()).collect();
+        let mut permits: BTreeSet<&str> =
+            lifted.iter().flat_map(|one| &one.permits).map(String::as_str).collect();
         let mut text = comment(&format!("Admits {object}, although:"));
         let messages: BTreeSet<&str> = lifted.iter().map(|one| one.message.as_str()).collect();
         text.extend(messages.iter().map(|it| comment(&format!("  {it}"))));

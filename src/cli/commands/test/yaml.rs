@@ -71,7 +71,9 @@ pub(crate) struct YamlParser<'a> {
 
 /// Cheap check for a `tests` list. Most files next to policies have none.
 fn may_have_tests(text: &str) -> bool {
-    text.contains("\"tests\"") || text.lines().any(|line| line.starts_with("tests:"))
+    text.contains("\"tests\"")
+        || text.contains("expect:")
+        || text.lines().any(|line| line.starts_with("tests:"))
 }
 
 impl YamlParser<'_> {
@@ -249,7 +251,10 @@ impl YamlParser<'_> {
 
 /// Whether a document is a test list, rather than a Kubernetes object with a `tests` field.
 fn is_test_document(value: &Value) -> bool {
-    value.get("tests").is_some() && value.get("kind").is_none()
+    // Tests under a misspelled key must be reported, and not skipped.
+    let mut fields = value.as_object().into_iter().flat_map(|fields| fields.values());
+    let has_cases = fields.any(|list| list[0]["expect"]["decision"].is_string());
+    (has_cases || value.get("tests").is_some()) && value.get("kind").is_none()
 }
 
 impl From<Expectation> for ExpectedVerdict {

@@ -86,7 +86,9 @@ pub(super) fn kustomization(deployer: &Manifest, settings: &Settings<'_>) -> Vec
         return Vec::new();
     };
     let target = Target::new(&spec["targetNamespace"], true);
-    let ignored = SourceIgnore::in_repository(&source.root);
+    let sources = settings.find(deployer, &spec["sourceRef"]);
+    let patterns = sources.first().and_then(|found| found.value()["spec"]["ignore"].as_str());
+    let ignored = SourceIgnore::in_repository(&source.root).with_patterns(patterns.unwrap_or(""));
     let is_yaml = |file: &Path| {
         has_extension(file, &["yaml", "yml"]) && !ignored.matches(&source.dir.join(file))
     };

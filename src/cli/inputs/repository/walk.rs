@@ -50,15 +50,37 @@ impl Excludes {
 pub(super) struct SourceIgnore {
     root: PathBuf,
     by_directory: RefCell<BTreeMap<PathBuf, Gitignore>>,
+    /// The `spec.ignore` of the GitRepository, which overrules the files.
+    of_source: Gitignore,
 }
 
 impl SourceIgnore {
     pub(super) fn in_repository(root: &Path) -> Self {
-        Self { root: root.to_owned(), by_directory: RefCell::default() }
+        Self {
+            root: root.to_owned(),
+            by_directory: RefCell::default(),
+            of_source: Gitignore::empty(),
+        }
+    }
+
+    pub(super) fn with_patterns(self, patterns: &str) -> Self {
+        let mut builder = GitignoreBuilder::new(&self.root);
+        for line in patterns.lines() {
+            // Flux takes an invalid pattern to match nothing.
+            drop(builder.add_line(None, line));
+        }
+        Self { of_source: builder.build().unwrap_or_else(|_| Gitignore::empty()), ..self }
     }
 
     /// Takes a canonical path. The nearest file that has a rule for it decides.
     pub(super) fn matches(&self, file: &Path) -> bool {
+        if file.starts_with(&self.root) {
+            let rule = self.of_source.matched_path_or_any_parents(file, false);
+            if !rule.is_none() {
+                return rule.is_ignore();
+            }
+        }
+
         let mut read = self.by_directory.borrow_mut();
         let mut directories =
             file.ancestors().skip(1).take_while(|dir| dir.starts_with(&self.root));

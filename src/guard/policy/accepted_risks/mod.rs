@@ -147,10 +147,13 @@ pub(crate) fn annotated(
     let accepted = named(ACCEPT_RISK);
     let selectors = named(ACCEPT_FOR);
     // A selector with a typo in its key must not leave an acceptance for the whole namespace.
-    let stray = selectors.keys().find(|name| !accepted.contains_key(*name));
+    let stray = shared().map(|(key, _)| key).find(|key| {
+        key.starts_with(ACCEPT_FOR.trim_end_matches('.'))
+            && key.strip_prefix(ACCEPT_FOR).is_none_or(|name| !accepted.contains_key(name))
+    });
     let of_namespace = accepted.iter().map(|(name, value)| match (selectors.get(name), stray) {
         (None, Some(stray)) => Err(format!(
-            "{ACCEPT_RISK}{name} on its namespace: {ACCEPT_FOR}{stray} belongs to no acceptance, so correct or remove that"
+            "{ACCEPT_RISK}{name} on its namespace: {stray} belongs to no acceptance, so correct or remove that"
         )),
         (selector, _) => parse(name, value, selector.copied(), " on its namespace"),
     });

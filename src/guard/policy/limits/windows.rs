@@ -25,7 +25,8 @@ pub(super) fn windows(context: &LimitContext<'_>) -> Vec<Violation> {
         return Vec::new();
     }
     let parts = hours.parts().into_iter();
-    let mut all: Vec<Violation> = parts.filter_map(|part| check_closed(context, part)).collect();
+    let mut all: Vec<Violation> =
+        parts.filter_map(|part| check_closed(context, hours, part)).collect();
     if !hours.backups.is_empty() {
         let databases = context.reached.iter();
         all.extend(
@@ -42,7 +43,7 @@ fn check_backup_blackouts(
 ) -> Option<Violation> {
     let group = reached.group;
     let violation = match hours.backup_blackouts(reached.group) {
-        Ok(windows) => check_closed(context, &windows).map(|violation| Violation {
+        Ok(windows) => check_closed(context, hours, &windows).map(|violation| Violation {
             message: format!("{} (scheduled backup of {group})", violation.message),
             ..violation
         }),
@@ -54,7 +55,12 @@ fn check_backup_blackouts(
     Some(Violation { group: Some(reached.impact.group), ..violation })
 }
 
-fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violation> {
+/// Checks one part of a policy's windows.
+fn check_closed(
+    context: &LimitContext<'_>,
+    of_policy: &PolicyWindows,
+    windows: &Windows,
+) -> Option<Violation> {
     let now = match context.policy.window_time {
         WindowTime::At(time) => time,
         WindowTime::Now | WindowTime::Ignored => context.case.now,
@@ -63,11 +69,27 @@ fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violati
         let local = time.to_zoned(windows.zone.clone());
         local.strftime("%a %Y-%m-%d %H:%M %Z").to_string()
     };
+
+    let longest = context
+        .faults
+        .iter()
+        .map(|applicable| applicable.fault)
+        .max_by_key(|fault| fault.lifetime)?;
+    let duration = if context.case.experiment.repeats_unchecked() {
+        Duration::MAX
+    } else {
+        duration_of(longest)
+    };
+    let closure = |by: &ClosedReason| Violation {
+        blackouts: windows.blackouts_within(now, duration),
+        ..closure_violation(context, by)
+    };
+
     if let Some(closed) = windows.closed(now) {
-        let reopens = closed.until.map(format_time);
-        let remedy = reopens.as_ref().map(|reopens| format!("retry at {reopens}"));
-        let opens =
-            reopens.map_or_else(String::new, |reopens| format!(", which ends at {reopens}"));
+        let retry = of_policy.opens_after(windows, now);
+        let remedy = retry.map(|time| format!("retry at {}", format_time(time)));
+        let end = closed.until.map(format_time);
+        let opens = end.map_or_else(String::new, |end| format!(", which ends at {end}"));
         return Some(Violation {
             measured: format_time(now),
             message: match &closed.by {
@@ -79,19 +101,9 @@ fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violati
                 }
             },
             remedy: remedy.unwrap_or_default().into(),
-            ..closure_violation(context, &closed.by)
+            ..closure(&closed.by)
         });
     }
-    let longest = context
-        .faults
-        .iter()
-        .map(|applicable| applicable.fault)
-        .max_by_key(|fault| fault.lifetime)?;
-    let duration = if context.case.experiment.repeats_unchecked() {
-        Duration::MAX
-    } else {
-        duration_of(longest)
-    };
     let closing = windows.closes_within(now, duration)?;
     Some(Violation {
         measured: format_time(closing.at),
@@ -106,7 +118,7 @@ fn check_closed(context: &LimitContext<'_>, windows: &Windows) -> Option<Violati
             format_time(closing.at)
         )
         .into(),
-        ..closure_violation(context, &closing.by)
+        ..closure(&closing.by)
     })
 }
 
@@ -194,6 +206,28 @@ mod tests {
         let violations = fixture.violations(&json!({"windows": windows}));
         let reasons: Vec<Reason> = violations.iter().map(|violation| violation.reason).collect();
         assert_eq!(reasons, [Reason::OutsideWindow, Reason::Blackout]);
+    }
+
+    #[test]
+    fn retry_is_at_a_time_that_the_hours_and_the_blackouts_allow() {
+        let mut fixture = Fixture::new(3, 1);
+        fixture.now = "2026-11-21T08:00:00Z".parse().unwrap();
+        let windows = json!({"allow": [{"from": "09:00", "to": "16:00"}], "blackouts": [
+            {"name": "freeze", "from": "2026-11-21T08:30:00Z", "to": "2026-11-23T18:00:00Z"}]});
+
+        let violations = fixture.violations(&json!({"windows": windows}));
+        assert_eq!(violations[0].remedy, "retry at Tue 2026-11-24 09:00 UTC".into());
+    }
+
+    #[test]
+    fn permits_name_each_blackout_that_the_fault_would_run_in() {
+        let blackout = |name: &str, from: &str| json!({"name": name, "from": format!("2026-11-21T{from}:00Z"), "to": "2026-11-21T14:00:00Z"});
+        let windows =
+            json!({"blackouts": [blackout("audit", "12:00"), blackout("freeze", "13:00")]});
+
+        let permits = |time| violation_at(time, &windows).unwrap().narrowest_permits();
+        assert_eq!(permits("12:55"), ["blackout audit"]);
+        assert_eq!(permits("12:56"), ["blackout audit", "blackout freeze"]);
     }
 
     #[test]

@@ -50,7 +50,7 @@ impl StoredClaim {
 }
 
 /// Returns the claims that the pods of a CronJob mount.
-pub(in crate::model::inventory) fn mounted_claims(cron_job: &Object) -> impl Iterator<Item = &str> {
+pub(crate) fn mounted_claims(cron_job: &Object) -> impl Iterator<Item = &str> {
     let volumes = list(cron_job.value(), "/spec/jobTemplate/spec/template/spec/volumes").iter();
     volumes.filter_map(|volume| volume["persistentVolumeClaim"]["claimName"].as_str())
 }

@@ -4,6 +4,7 @@ mod base;
 mod defaults;
 mod init;
 mod layouts;
+mod lost_data;
 mod permissions;
 mod policies;
 mod random_edits;

@@ -59,6 +59,26 @@ fn new_exemption_is_shown_and_a_wider_one_needs_a_new_reason() {
 }
 
 #[test]
+fn exemption_can_be_named_as_the_only_policy_file() {
+    let repository = repository();
+    repository.write("exemption.yaml", &exemption(&json!({}))).write(KILL_FILE, &kill_replica());
+
+    let output = check(&repository, &["apps", "--policy=exemption.yaml"]);
+    assert_output(&output, 0, &["PodChaos shop/kill is allowed"]);
+}
+
+#[test]
+fn relaxed_baseline_without_the_edition_is_not_ignored_in_silence() {
+    let mut baseline = with_reason(named("baseline", &json!({})), "we test failovers");
+    baseline["spec"] = json!({"limits": {"database": {"primary": "WithHealthyStandby"}}});
+    let repository = repository();
+    repository.write("baseline.yaml", &baseline).write(KILL_FILE, &kill_replica());
+
+    let output = check(&repository, &["apps", "--policy=baseline.yaml"]);
+    assert_output(&output, 0, &["your policy baseline lacks `edition: 2027`"]);
+}
+
+#[test]
 fn new_confirmation_and_accepted_risk_are_shown() {
     let repository = repository();
     let annotations = json!({"firebreak.dev/confirm-deletion": "orders", "firebreak.dev/accept-risk.NoBackup": "2026-12-01 a cache"});
@@ -98,6 +118,17 @@ fn database_that_every_sync_recreates_fails() {
         assert_output(&gate(&repository), 1, &["DatabaseReplaceable", "in every sync"]);
         assert_output(&repository.check(&["--no-project"]), 1, &["DatabaseReplaceable"]);
     }
+}
+
+#[test]
+fn policy_that_becomes_a_hook_is_no_longer_deployed() {
+    let policy = named("production", &json!({"limits": {"maxDuration": "10m"}}));
+    let repository = deployed_by(&argo(&json!({})));
+    repository.write("apps/policy.yaml", &policy).commit();
+
+    let skipped = annotated(policy, &json!({"argocd.argoproj.io/hook": "Skip"}));
+    let output = gate(repository.write("apps/policy.yaml", &skipped));
+    assert_output(&output, 1, &["PolicyWeakened", "is no longer deployed"]);
 }
 
 #[test]

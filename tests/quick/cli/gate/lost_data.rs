@@ -1,0 +1,112 @@
+//! Commits that destroy data although they remove no database's manifest.
+
+use serde_json::{Value, json};
+
+use super::{
+    DATABASE_FILE, Repository, assert_lacks, assert_output, assert_passes, database, flux, gate,
+    in_shop, repository,
+};
+use crate::support::objects::{annotated, merged};
+
+const SYNC_FILE: &str = "clusters/sync.yaml";
+
+fn claim(name: &str, class: &str, size: &str) -> Value {
+    let spec = json!({"storageClassName": class, "resources": {"requests": {"storage": size}}});
+    in_shop("v1", "PersistentVolumeClaim", name, &json!({"spec": spec}))
+}
+
+fn pod_with_claim(claim: &str, container: &Value) -> Value {
+    let container = merged(json!({"name": "main", "image": "mysql:8.0.39"}), container);
+    let volume = json!({"name": "own", "persistentVolumeClaim": {"claimName": claim}});
+    json!({"containers": [container], "volumes": [volume]})
+}
+
+/// Returns a repository with a MySQL whose data is on the claim `data`.
+fn with_mysql() -> Repository {
+    let labels = json!({"app": "mysql"});
+    let mount = json!({"volumeMounts": [{"name": "own", "mountPath": "/var/lib/mysql"}]});
+    let template = json!({"metadata": {"labels": labels}, "spec": pod_with_claim("data", &mount)});
+    let server = json!({"spec": {"selector": {"matchLabels": labels}, "template": template}});
+    let service = json!({"spec": {"selector": labels, "ports": [{"port": 3306}]}});
+
+    let repository = repository();
+    repository
+        .write("apps/mysql.yaml", &in_shop("apps/v1", "StatefulSet", "mysql", &server))
+        .write("apps/service.yaml", &in_shop("v1", "Service", "mysql", &service))
+        .write("apps/data.yaml", &claim("data", "gp2", "10Gi"));
+    repository
+}
+
+#[test]
+fn change_that_a_forced_sync_applies_by_recreating_the_claim_fails() {
+    let repository = with_mysql();
+    repository.write(SYNC_FILE, &flux("apps", &json!({"force": true}))).commit();
+    let with = |class, size| gate(repository.write("apps/data.yaml", &claim("data", class, size)));
+
+    assert_output(&with("gp3", "10Gi"), 1, &["rejects this change of spec.storageClassName"]);
+    assert_output(&with("gp2", "5Gi"), 1, &["rejects this change of spec.resources"]);
+    assert_output(&with("gp2", "20Gi"), 0, &["such as a typo"]);
+}
+
+#[test]
+fn removal_of_the_claim_with_the_dumps_needs_a_confirmation() {
+    let dump = json!({"command": ["sh", "-c", "mysqldump -h mysql --all-databases > /dumps/$(date +%F).sql"],
+        "volumeMounts": [{"name": "own", "mountPath": "/dumps"}]});
+    let job = json!({"spec": {"template": {"spec": pod_with_claim("dumps", &dump)}}});
+    let schedule = json!({"spec": {"schedule": "0 3 * * *", "jobTemplate": job}});
+    let dumps = claim("dumps", "gp2", "50Gi");
+
+    let repository = with_mysql();
+    repository.write("apps/dump.yaml", &in_shop("batch/v1", "CronJob", "dump", &schedule));
+    repository.write("apps/dumps.yaml", &dumps).commit();
+    let output = gate(repository.remove("apps/dumps.yaml"));
+    assert_output(
+        &output,
+        1,
+        &["holds the dumps of StatefulSet shop/mysql", "confirm-deletion: mysql"],
+    );
+
+    let confirmed = annotated(dumps, &json!({"firebreak.dev/confirm-deletion": "mysql"}));
+    repository.write("apps/dumps.yaml", &confirmed).commit();
+    assert_lacks(&gate(repository.remove("apps/dumps.yaml")), "DeletionUnconfirmed");
+}
+
+#[test]
+fn database_that_the_source_ignores_is_removed() {
+    let source = |ignore: &str| {
+        let spec = json!({"spec": {"ignore": ignore}});
+        in_shop("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system", &spec)
+    };
+    let reference = json!({"sourceRef": {"kind": "GitRepository", "name": "flux-system"}});
+    let repository = repository();
+    repository.write(SYNC_FILE, &flux("apps", &reference));
+    repository.write("apps/settings.yaml", &in_shop("v1", "ConfigMap", "settings", &json!({})));
+    repository.write("clusters/source.yaml", &source("")).commit();
+    let with = |ignore| gate(repository.write("clusters/source.yaml", &source(ignore)));
+
+    assert_passes(&with("/*\n!/apps\n!/clusters\n"));
+    assert_output(&with(DATABASE_FILE), 1, &["Cluster shop/orders", "DeletionUnconfirmed"]);
+}
+
+#[test]
+fn confirmation_for_one_overlay_does_not_go_into_the_shared_file() {
+    let kustomization = |resources: &[&str]| json!({"resources": resources});
+    let repository = Repository::with(&[("base/orders.yaml", &database("orders"))]);
+    repository.write("base/kustomization.yaml", &kustomization(&["orders.yaml"]));
+    for name in ["production", "staging"] {
+        repository.write(&format!("clusters/{name}/sync.yaml"), &flux(name, &json!({})));
+        repository
+            .write(&format!("{name}/kustomization.yaml"), &kustomization(&["../base", "own.yaml"]));
+        repository
+            .write(&format!("{name}/own.yaml"), &in_shop("v1", "ConfigMap", "own", &json!({})));
+    }
+    repository.commit();
+
+    repository.write("staging/kustomization.yaml", &kustomization(&["own.yaml"]));
+    let output = repository.check(&[]);
+    assert_output(
+        &output,
+        1,
+        &["other overlays deploy this file too", "clusters/staging/sync.yaml"],
+    );
+}
