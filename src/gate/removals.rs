@@ -133,8 +133,7 @@ impl Comparison<'_> {
     /// A confirmation in a file that overlays share would also admit the removal from those that keep the object.
     fn warn_of_shared_file(&self, verdict: &mut Verdict, old: &Placed) {
         let mut violations = verdict.violations.iter_mut();
-        let Some(denial) = violations.find(|found| found.reason == Reason::DeletionUnconfirmed)
-        else {
+        let Some(denial) = violations.find(|found| found.is_about_deletion()) else {
             return;
         };
 

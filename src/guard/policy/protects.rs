@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::spelling::{did_you_mean, nearest};
+use super::spelling::{did_you_mean, is_typo_of, nearest};
 use crate::api::policy::{ExceptedDatabase, Protects};
 use crate::base::object::{Field, Unreadable};
 use crate::base::selector::{LabelSelector, Operator, Requirement};
@@ -119,14 +119,10 @@ impl ProtectedSelector {
             requirement.key == NAMESPACE_NAME_LABEL && requirement.operator == Operator::In
         })?;
 
-        // Namespaces that differ in a number are siblings, such as team-1 and team-2.
-        let digits = |name: &str| name.chars().filter(char::is_ascii_digit).collect::<String>();
         for listed in by_name.values.iter().filter(|name| inventory.namespace(name).is_none()) {
             let mut existing = inventory.namespaces().map(|(name, _)| name);
             let meant = existing.find(|name| {
-                strsim::osa_distance(listed, name) == 1
-                    && digits(listed) == digits(name)
-                    && by_name.values.iter().all(|other| other != name)
+                is_typo_of(listed, name) && by_name.values.iter().all(|other| other != name)
             });
             if let Some(meant) = meant {
                 return Some((listed, meant));

@@ -27,6 +27,12 @@ pub(crate) fn nearest<'n>(
     Some(closest)
 }
 
+/// Whether two names differ by one letter. Those that differ in a number are siblings, such as team-1 and team-2.
+pub(super) fn is_typo_of(name: &str, other: &str) -> bool {
+    let digits = |text: &str| text.chars().filter(char::is_ascii_digit).collect::<String>();
+    strsim::osa_distance(name, other) == 1 && digits(name) == digits(other)
+}
+
 /// Returns ``; did you mean `NAME`?``, or an empty string without a name.
 pub(crate) fn did_you_mean(name: Option<&str>) -> String {
     name.map_or_else(String::new, |name| format!("; did you mean `{name}`?"))
