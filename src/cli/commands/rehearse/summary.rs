@@ -102,7 +102,7 @@ impl Record {
         self.status["injectedAt"] = json!(Timestamp::now());
 
         self.attempts_before = Some(watch.attempts.len());
-        self.first_primary = sample.primary().unwrap_or_default().to_owned();
+        sample.primary().unwrap_or_default().clone_into(&mut self.first_primary);
         self.note(RunPhase::Active, what);
     }
 
