@@ -41,6 +41,9 @@ pub(crate) struct Twin {
     /// Returns the merge patch for a spec that sets [`MARKER_PARAMETER`], and whatever else shows that the operator has
     /// seen a change.
     pub(crate) marker: fn() -> Value,
+    /// For an operator that reports a change as seen one pass before it reports the outdated members. Returns a merge
+    /// patch that changes no pod, and that the operator has seen only after that next pass.
+    pub(crate) second_marker: Option<fn() -> Value>,
     /// Takes the resource, its members, and whether it has the marker. Returns what the operator has yet to do.
     pub(crate) unfinished: fn(&Object, &[&Object], bool) -> Option<Unfinished>,
 }

@@ -72,6 +72,7 @@ pub(super) const TWIN: Twin = Twin {
             "postgresql": {"parameters": {MARKER_PARAMETER: "changed"}},
         })
     },
+    second_marker: None,
     unfinished,
 };
 

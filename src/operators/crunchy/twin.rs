@@ -35,12 +35,16 @@ pub(super) const TWIN: Twin = Twin {
     member_label: ("postgres-operator.crunchydata.com/data", "postgres"),
     // The restore has put the libraries there, where they would hide a change of the spec.
     preparation: Some("ALTER SYSTEM RESET shared_preload_libraries"),
-    marker: || {
-        let parameters = json!({MARKER_PARAMETER: "changed"});
-        json!({"patroni": {"dynamicConfiguration": {"postgresql": {"parameters": parameters}}}})
-    },
+    marker: || with_parameter(MARKER_PARAMETER),
+    // Each pass counts the updated members first, and only then writes their StatefulSets.
+    second_marker: Some(|| with_parameter("firebreak.rehearsal_seen")),
     unfinished,
 };
+
+fn with_parameter(name: &str) -> Value {
+    let parameters = json!({name: "changed"});
+    json!({"patroni": {"dynamicConfiguration": {"postgresql": {"parameters": parameters}}}})
+}
 
 /// The settings of Patroni that concern only the members. Others name a source to follow, or slots to keep.
 const OF_MEMBERS: [&str; 12] = [

@@ -10,6 +10,7 @@ import re
 import subprocess
 import time
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -37,6 +38,8 @@ TWIN = re.compile(r"restore-twin[0-9a-f]{8}")
 LEFTOVER_KINDS = "pods,persistentvolumeclaims,services,networkpolicies,jobs,statefulsets"
 # Longer than any restart or switchover of this database.
 HARM_SECONDS = 45
+# Longer than a twin has to stay settled, and shorter than a liveness probe tolerates.
+STALL_SECONDS = 20
 REPORT_FORMATS = ["html", "md", "json", "xml"]
 REJECT_ALL = ["host all all all reject"]
 
@@ -340,6 +343,34 @@ def test_nothing_that_can_move_the_primary_passes_while_only_that_has_a_logical_
 
     assert result.returncode == 1
     assert re.search(r"^Inconclusive \(SlotsAtRisk\).*consumer", result.stdout, re.MULTILINE)
+
+
+def test_rollout_is_awaited_although_the_operator_stalls_after_it_has_seen_the_change(stage: Stage) -> None:
+    system = stage.system
+    if not isinstance(system, Crunchy):
+        pytest.skip("only Crunchy reports a change as seen before it reports the outdated members")
+    manifest = merged(last_applied(stage), {"spec": {"instances": {"resources": cpu_request("70m")}}})
+
+    def stall() -> None:
+        columns = "--output=custom-columns=NAME:.metadata.name,SEEN:.status.observedGeneration"
+        with subprocess.Popen(
+            stage.kubectl_line(["get", system.resource, "--watch", columns]), stdout=subprocess.PIPE, text=True
+        ) as watch:
+            assert watch.stdout
+            next(line for line in watch.stdout if TWIN.search(line) and line.split()[1] == "2")
+            run(*stage.cluster.enter, "pkill", "--signal=STOP", "--exact", "postgres-operat")
+            time.sleep(STALL_SECONDS)
+            run(*stage.cluster.enter, "pkill", "--signal=CONT", "--exact", "postgres-operat")
+            attempt("pkill", f"--parent={watch.pid}")
+
+    with ThreadPoolExecutor() as pool:
+        stalled = pool.submit(stall)
+        result = rehearse(stage, manifest)
+        stalled.result(timeout=1)
+
+    assert result.returncode == 0
+    assert "the operator is replacing the members" in result.stdout
+    assert "to see whether it starts" not in result.stdout
 
 
 def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:

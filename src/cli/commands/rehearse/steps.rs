@@ -9,7 +9,7 @@ use tokio::time::{Instant, sleep};
 
 use super::planning::{PlannedChange, Work};
 use super::summary::Record;
-use super::watch::{POLL_INTERVAL, Watch};
+use super::watch::{POLL_INTERVAL, Settled, Watch};
 use crate::api::experiment::status::{RunOutcome, RunPhase};
 use crate::base::object::Object;
 use crate::cli::commands::restore::server::Server;
@@ -52,7 +52,7 @@ pub(super) async fn rehearse(
     let settled = match goal {
         Ok(goal) => {
             record.start_waiting(watch.timeout);
-            watch.settle(&goal, STABLE_FOR).await?
+            wait_for(watch, &goal).await?
         }
         Err(conclusion) => Err(conclusion),
     };
@@ -85,6 +85,27 @@ pub(super) async fn rehearse(
         return Ok(risk.doubt(slots).unwrap_or(conclusion));
     }
     Ok(conclusion)
+}
+
+/// Waits until the twin has settled, and its operator cannot have a rollout that it has yet to report.
+async fn wait_for(watch: &mut Watch<'_, '_>, goal: &Goal) -> Step<Settled> {
+    let second_marker =
+        if goal.has_marker { watch.planned.subject.twin.second_marker } else { None };
+    let (first, second_marker) = match (watch.settle(goal, STABLE_FOR).await?, second_marker) {
+        (Ok(settled), Some(second_marker)) => (settled, second_marker),
+        (result, _) => return Ok(result),
+    };
+
+    let twin = &first.sample.resource;
+    let patch = json!({"metadata": {"uid": twin.uid()}, "spec": second_marker()});
+    let client = &watch.restorer.session.client;
+    client.patch(twin.reference(), &patch).await.context("failed to change the twin")?;
+
+    // The wait for that pass is a part of the rollout only if one has followed.
+    Ok(match watch.settle(goal, Duration::ZERO).await? {
+        Ok(second) if !second.sample.has_restarted_since(&first.sample) => Ok(first),
+        second => second,
+    })
 }
 
 async fn slots_of_original(watch: &Watch<'_, '_>) -> anyhow::Result<Slots> {
