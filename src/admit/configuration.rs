@@ -60,16 +60,18 @@ pub(super) fn backup_defaults(request: &Request, object: &Object, others: &[&Obj
 /// A valid DatabaseProfile that matches no pod gets a warning.
 pub(super) fn profile(request: &Request, object: &Object, inventory: &Inventory) -> Verdict {
     let mut verdict = validated(request, object, profile_errors(object));
-    let is_unmatched = |profile: &Profile| {
-        let mut pods = inventory.pods();
-        pods.len() > 0 && !pods.any(|(_, pod)| profile.members.matches(&pod.labels))
-    };
-    if let Some(Profile { name, members, .. }) = Profile::read(object).ok().filter(is_unmatched) {
-        verdict
-            .warnings
-            .push(format!("profile {name} selects no pods: none matches {members}").into());
-    }
+    verdict.warnings.extend(unmatched_profile(object, inventory).map(Into::into));
     verdict
+}
+
+/// Says that a valid DatabaseProfile matches no pod, if so.
+pub(crate) fn unmatched_profile(object: &Object, inventory: &Inventory) -> Option<String> {
+    let Ok(Profile { name, members, .. }) = Profile::read(object) else { return None };
+    let mut pods = inventory.pods();
+    if pods.len() == 0 || pods.any(|(_, pod)| members.matches(&pod.labels)) {
+        return None;
+    }
+    Some(format!("profile {name} selects no pods: none matches {members}"))
 }
 
 /// Returns the verdict on a NotificationRoute that is invalid, or has a value that can never match.

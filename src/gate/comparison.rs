@@ -3,15 +3,17 @@
 use std::cell::OnceCell;
 use std::collections::BTreeMap;
 
+use serde_json::{Value, json};
+
 use super::changes::Change;
 use super::{Commit, Deployer, Finding, Judgement, Placed, World, unseen};
 use crate::api::policy::GROUP;
-use crate::base::object::Object;
+use crate::base::object::{Object, ObjectRef, escape_to_one_line};
 use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::PolicySet;
 use crate::guard::update;
-use crate::model::inventory::{Inventory, Origin, is_profile, is_rendered};
+use crate::model::inventory::{Group, Inventory, Origin, is_profile, is_rendered};
 
 /// What a revision declares for one cluster.
 pub(super) struct Declared<'d> {
@@ -81,9 +83,44 @@ impl<'c> Comparison<'c> {
                 judgement.unknown_volumes.insert(old.object.reference().name.clone());
             }
 
+            if verdicts.is_empty()
+                && let Change::Kept(new) = change
+            {
+                judgement.remarks.extend(self.edited_dump(&old.object, &new.object));
+            }
+
             let locate = |verdict| Finding::at(place.source.clone(), verdict);
             judgement.findings.extend(verdicts.into_iter().map(locate));
         }
+    }
+
+    /// Returns the database that a CronJob of the base backs up.
+    pub(super) fn backed_up_by(&self, cron_job: &Object) -> Option<&'c Group> {
+        let ObjectRef { namespace, name, .. } = cron_job.reference();
+        let mut groups = self.declared.inventory().groups_in(namespace).map(|(_, group)| group);
+        groups.find(|group| {
+            let own = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
+            own.is_some_and(|own| (&own.0, &own.1) == (namespace, name))
+        })
+    }
+
+    /// Returns a warning if a commit edits the command of a dump. Only its script knows what it covers and keeps.
+    fn edited_dump(&self, old: &Object, new: &Object) -> Option<String> {
+        let commands = |cron_job: &Object| -> Vec<Value> {
+            let pod = &cron_job.value()["spec"]["jobTemplate"]["spec"]["template"]["spec"];
+            let lists = ["initContainers", "containers"].map(|list| pod[list].as_array());
+            let containers = lists.into_iter().flatten().flatten();
+            containers.map(|own| json!([own["command"], own["args"]])).collect()
+        };
+        if !old.is("batch", "CronJob") || commands(old) == commands(new) {
+            return None;
+        }
+
+        let database = self.backed_up_by(old)?;
+        Some(escape_to_one_line(&format!(
+            "warning: not checked whether the new command of {} dumps as much of {database}, and keeps the dumps as long",
+            new.reference()
+        )))
     }
 
     /// Whether the commit edits or removes something that may be a database, and that no guard has looked at.

@@ -25,7 +25,7 @@ fn entries(list: &Value) -> &[Value] {
 }
 
 /// Whether an Exemption is known to lift no more than its earlier version.
-fn lifts_no_more(old: &Object, new: &Object) -> bool {
+pub(super) fn lifts_no_more(old: &Object, new: &Object) -> bool {
     let [old, new] = [old, new].map(|exemption| &exemption.value()["spec"]);
     let time = |spec: &Value, field: &str| spec[field].as_str()?.parse::<jiff::Timestamp>().ok();
     let is_subset =
@@ -37,7 +37,7 @@ fn lifts_no_more(old: &Object, new: &Object) -> bool {
         && ["objects", "only", "accounts", "override"].iter().all(|field| old[field] == new[field])
 }
 
-fn describe(spec: &Value) -> String {
+pub(super) fn describe(spec: &Value) -> String {
     let list = |field: &str| {
         entries(&spec[field]).iter().filter_map(Value::as_str).collect::<Vec<_>>().join(", ")
     };

@@ -103,17 +103,12 @@ impl Comparison<'_> {
         }
 
         let ObjectRef { namespace, name, .. } = claim.reference();
-        let mut writers = Vec::new();
-        for object in self.declared.objects.iter().map(|placed| &placed.object) {
-            let reference = object.reference();
-            if reference.namespace == *namespace && mounted_claims(object).any(|own| own == name) {
-                writers.push((reference.namespace.clone(), reference.name.clone()));
-            }
-        }
-        let (_, group) = self.declared.inventory().groups_in(namespace).find(|(_, group)| {
-            let cron_job = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
-            cron_job.is_some_and(|cron_job| writers.contains(cron_job))
-        })?;
+        let objects = self.declared.objects.iter().map(|placed| &placed.object);
+        let mut writers = objects.filter(|object| {
+            object.reference().namespace == *namespace
+                && mounted_claims(object).any(|mounted| mounted == name)
+        });
+        let group = writers.find_map(|cron_job| self.backed_up_by(cron_job))?;
         if is_confirmed_for(claim, &group.name) {
             return None;
         }

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Located, Placed, PolicyDocuments};
+use super::{Located, Placed, PolicyDocuments, permissions};
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::advice::Advice;
 use crate::base::object::Object;
@@ -105,7 +105,7 @@ pub(crate) fn with_reason(violation: Violation, reason: Option<&str>) -> Violati
 
 /// Returns what a change weakens. `clusters` has the policies of each cluster, and `deployed` all objects, both before
 /// and after.
-pub(crate) fn between(
+pub(super) fn between(
     clusters: &[[&PolicyDocuments<'_>; 2]],
     deployed: [&[Placed]; 2],
 ) -> Vec<WeakenedPolicy> {
@@ -121,6 +121,64 @@ pub(crate) fn between(
 
     let mut names = BTreeSet::new();
     found.retain(|policy| names.insert((policy.name().to_owned(), policy.reason.clone())));
+    found
+}
+
+/// Like [`between`], for two versions of policies and Exemptions that were read without the worlds of their clusters.
+pub(crate) fn of_versions(
+    [before, mut after]: [Vec<Located<'_>>; 2],
+    deployed: [&[Placed]; 2],
+) -> Vec<WeakenedPolicy> {
+    // A file that has moved to an archive is still among those that were read.
+    let is_applied = |all: &[Placed], object: &Object| {
+        let mut copies =
+            all.iter().filter(|placed| placed.object.reference() == object.reference());
+        copies.any(|placed| placed.is_applied)
+    };
+    after.retain(|(object, _)| !is_applied(deployed[0], object) || is_applied(deployed[1], object));
+
+    // A built-in policy applies again once the one of its name is gone.
+    for (object, source) in before.iter().filter(|(object, _)| object.is(GROUP, POLICY)) {
+        if after.iter().all(|(kept, _)| kept.reference() != object.reference()) {
+            let built_in = built_in_policy(&object.reference().name);
+            after.extend(built_in.map(|built_in| (built_in, source.clone())));
+        }
+    }
+
+    let widened = widened_exemptions(&before, &after);
+    let [old, new] =
+        [before, after].map(|written| PolicyDocuments { written, ..PolicyDocuments::default() });
+    let mut found = between(&[[&old, &new]], deployed);
+    found.extend(widened);
+    found
+}
+
+/// Returns the Exemptions that lift more than before, and have no new reason.
+fn widened_exemptions(before: &[Located<'_>], after: &[Located<'_>]) -> Vec<WeakenedPolicy> {
+    let mut found = Vec::new();
+    for (new, source) in after.iter().filter(|(object, _)| object.is(GROUP, EXEMPTION)) {
+        let Some((old, _)) = before.iter().find(|(old, _)| old.reference() == new.reference())
+        else {
+            continue;
+        };
+
+        let spec = &new.value()["spec"];
+        if !permissions::lifts_no_more(old, new) && old.value()["spec"]["reason"] == spec["reason"]
+        {
+            found.push(WeakenedPolicy {
+                policy: (*new).clone(),
+                source: source.clone(),
+                parts: vec!["permits".to_owned()],
+                changes: vec![format!(
+                    "it widens this Exemption without a new spec.reason, so {}",
+                    permissions::describe(spec)
+                )],
+                fate: "",
+                stops_denying: false,
+                reason: None,
+            });
+        }
+    }
     found
 }
 

@@ -1,13 +1,14 @@
 //! Finds mistakes in valid policies and exemptions: a policy that selects nothing, and an exemption
 //! that names a policy or reason that does not exist.
 
-use super::spelling::{did_you_mean, nearest};
+use super::spelling::{did_you_mean, is_typo_of, nearest};
 use super::windows::PolicyWindows;
 use super::{Policy, PolicySet};
 use crate::api::policy::permit;
 use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
+use crate::chaos::Action;
 use crate::model::inventory::Inventory;
 
 /// A likely mistake in a policy or exemption.
@@ -31,7 +32,11 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
     if lints.is_empty() {
         lints.extend(own.policies().iter().filter_map(|policy| misspelled(policy, inventory)));
     }
-    lints.extend(own.policies().first().and_then(|policy| ignored_namespace(policy, object)));
+    if let Some(policy) = own.policies().first() {
+        lints.extend(ignored_namespace(policy, object));
+        lints.extend(ignored_archive_lag(policy, object));
+        lints.extend(misspelled_actions(policy, object));
+    }
     lints.extend(own.exemptions().iter().filter_map(|exemption| unapproved(exemption, known)));
     // Nothing can be said to be missing from a set that is incomplete.
     let is_complete = |it: &&PolicySet| it.broken().is_empty() && !it.is_outdated();
@@ -45,6 +50,12 @@ pub(crate) fn lint(object: &Object, known: &[&PolicySet], inventory: &Inventory)
         }
     }
     lints
+}
+
+/// Returns a lint if an object is a policy that selects nothing.
+pub(crate) fn selects_nothing(object: &Object, inventory: &Inventory) -> Option<Lint> {
+    let own = PolicySet::compile([object]).unwrap_or_default();
+    unmatched(own.policies().first()?, inventory)
 }
 
 /// Returns a lint if the policy selects nothing. The built-in policies, which `init policy` drafts,
@@ -86,6 +97,55 @@ fn ignored_namespace(policy: &Policy, object: &Object) -> Option<Lint> {
             policy.name
         ).into(),
     })
+}
+
+fn ignored_archive_lag(policy: &Policy, object: &Object) -> Option<Lint> {
+    let backup = &object.value()["spec"]["limits"]["database"]["backup"];
+    if backup["maxArchiveLag"].is_null() || backup["requirePointInTime"] == true {
+        return None;
+    }
+
+    Some(Lint {
+        field: "spec.limits.database.backup.maxArchiveLag".to_owned(),
+        message: format!(
+            "the maxArchiveLag of policy {} has no effect without `requirePointInTime: true`",
+            policy.name
+        )
+        .into(),
+    })
+}
+
+/// CEL compares the name of an action as any other text, so a rule with a typo in one would never apply.
+fn misspelled_actions(policy: &Policy, object: &Object) -> Vec<Lint> {
+    let names = || Action::ALL.iter().map(|action| action.name());
+    let rules = object.value()["spec"]["rules"].as_array().into_iter().flatten();
+
+    let mut lints = Vec::new();
+    for (index, rule) in rules.enumerate() {
+        let expression = rule["expression"].as_str().unwrap_or_default();
+        // The object itself has its tool's names for the actions.
+        if !expression.contains(".action") || expression.contains("object.") {
+            continue;
+        }
+
+        for text in expression.split(['\'', '"']).skip(1).step_by(2) {
+            let is_meant = |name: &&str| name.eq_ignore_ascii_case(text) || is_typo_of(name, text);
+            if names().all(|name| name != text)
+                && let Some(meant) = names().find(is_meant)
+            {
+                lints.push(Lint {
+                    field: format!("spec.rules[{index}].expression"),
+                    message: format!(
+                        "a rule of policy {} names the unknown action {text:?}{}",
+                        policy.name,
+                        did_you_mean(Some(meant))
+                    )
+                    .into(),
+                });
+            }
+        }
+    }
+    lints
 }
 
 fn unapproved(exemption: &super::Exemption, known: &[&PolicySet]) -> Option<Lint> {
@@ -233,9 +293,30 @@ mod tests {
                 "spec.protects.namespaces: policy production names the unknown namespace \"idel\"; did you mean `idle`?"
             ]
         );
+        let mistyped = policy(&json!({"protects": {"namespaces": ["shop", "idel"]}}));
+        assert_eq!(selects_nothing(&mistyped, &shop()), None);
+
         // A numbered namespace may only be in another cluster, and one that is listed too is not missed.
         assert_eq!(of(&["shop", "idle2"]), [""; 0]);
         assert_eq!(of(&["shop", "idle", "idel"]), [""; 0]);
+    }
+
+    #[test]
+    fn setting_or_rule_that_can_have_no_effect_is_reported() {
+        let rule = |expression: &str| json!({"rules": [{"name": "a", "expression": expression}]});
+        let backup = |settings: Value| json!({"limits": {"database": {"backup": settings}}});
+
+        for (spec, expected) in [
+            (rule("!('Podkill' in experiment.actions)"), Some("did you mean `PodKill`?")),
+            (rule("!('PodKill' in experiment.actions)"), None),
+            (backup(json!({"maxArchiveLag": "5m"})), Some("without `requirePointInTime: true`")),
+            (backup(json!({"maxArchiveLag": "5m", "requirePointInTime": true})), None),
+        ] {
+            let empty = Inventory::from_objects(&[], Origin::Manifests);
+            let found = messages(&policy(&spec), &PolicySet::default(), &empty);
+            assert_eq!(found.len(), usize::from(expected.is_some()), "{spec}: {found:?}");
+            assert!(found.iter().zip(expected).all(|(message, end)| message.ends_with(end)));
+        }
     }
 
     #[test]

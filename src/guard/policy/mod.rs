@@ -57,7 +57,7 @@ pub(crate) use exemption::Exemption;
 pub(crate) use exemption::{EXPERIMENT_ANNOTATION, MAX_VALIDITY, NOT_APPROVED, exemption_targets};
 pub(crate) use freshness::BackupProblem;
 pub(crate) use limits::caveats;
-pub(crate) use lint::lint;
+pub(crate) use lint::{lint, selects_nothing};
 pub(crate) use maintenance::{LIMIT as DRAINS_LIMIT, Maintenance, describe_hazard, is_taint};
 pub(crate) use overrides::command as override_command;
 pub(crate) use profile::{profile_errors, profile_state};

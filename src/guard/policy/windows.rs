@@ -69,7 +69,11 @@ impl PolicyWindows {
         let mut errors = Vec::new();
         let zone = spec.time_zone.as_deref().map_or(Ok(TimeZone::UTC), zone);
         let zone = zone.unwrap_or_else(|error| {
-            errors.push(field.get("timeZone").unreadable(error.to_string()));
+            errors.push(
+                field
+                    .get("timeZone")
+                    .unreadable(format!("the IANA name of a time zone, such as {:?}", error.hint)),
+            );
             TimeZone::UTC
         });
         let empty = Windows { zone, allow: Vec::new(), blackouts: Vec::new() };

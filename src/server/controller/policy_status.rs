@@ -26,7 +26,7 @@ use crate::api::policy::{EXEMPTION, GROUP, POLICY};
 use crate::base::object::Object;
 use crate::cluster::k8s::dynamic::{ApiError, DynamicClient};
 use crate::cluster::k8s::view::ViewSource;
-use crate::guard::policy::{self, PolicySet, lint};
+use crate::guard::policy::{self, PolicySet, lint, selects_nothing};
 use crate::model::inventory::{Inventory, is_profile};
 
 /// Interval between passes while no policy or exemption changes. A pass only reads the cache.
@@ -265,7 +265,7 @@ fn selects_nothing_condition(
     if inventory.unavailable().is_some() {
         return before.iter().find(|it| it.type_ == SELECTS_NOTHING).cloned();
     }
-    let message = lint(policy, &[], inventory).pop()?.message.for_any_reader();
+    let message = selects_nothing(policy, inventory)?.message.for_any_reader();
     Some(Condition::with_status(
         SELECTS_NOTHING,
         true,

@@ -43,8 +43,9 @@ impl VerdictArgs {
         let given = overrides.with_repository(own_policies, !no_cluster);
         let selection = PolicySelection::of(&given, std::mem::take(&mut loaded.permitted));
         let mut rules = selection.compile()?;
-        let (checks, diagnostics) =
+        let (checks, mut diagnostics) =
             own_kinds::lint_all(&all_files, &selection, &rules.set, &loaded.inventory);
+        diagnostics.extend(own_kinds::lint_profiles(overrides.profiles(), &loaded));
         let mut remarks = Vec::new();
         if let Some(time) = FileTime::of(&self.inputs, loaded.now)? {
             remarks = time.remarks(&rules.set);

@@ -1,6 +1,7 @@
 //! What `check` reports about firebreak's own resources: likely mistakes in policies and Exemptions,
 //! and the positions of errors.
 
+use crate::admit::configuration::unmatched_profile;
 use crate::api::policy::{GROUP, POLICY};
 use crate::base::advice::Destination;
 use crate::base::object::{Object, escape_to_one_line};
@@ -35,6 +36,16 @@ pub(super) fn lint_all(
     let of_cluster: Vec<Object> = of_cluster.filter(|object| !in_files(object)).cloned().collect();
     let (selects_nothing, warnings) = warn(files, &of_cluster, in_force, inventory);
     (OwnKindChecks { selects_nothing }, warnings)
+}
+
+/// Returns a warning for each named profile that matches no pod. One among the checked files gets that in its verdict.
+pub(super) fn lint_profiles(named: &[Object], loaded: &LoadedInputs) -> Vec<String> {
+    let is_checked = |profile: &Object| {
+        loaded.subjects.iter().any(|subject| subject.request.object.as_ref() == Some(profile))
+    };
+    let others = named.iter().filter(|profile| !is_checked(profile));
+    let problems = others.filter_map(|profile| unmatched_profile(profile, &loaded.inventory));
+    problems.map(|problem| escape_to_one_line(&format!("warning: {problem}"))).collect()
 }
 
 impl OwnKindChecks {

@@ -30,8 +30,7 @@ use crate::cli::report::formats::markdown::escape;
 use crate::cli::report::formats::{CiFormat, ReportFormat};
 use crate::cli::terminal::sanitize::{print_diagnostic, write_sanitized};
 use crate::cli::terminal::{Format, Outcome};
-use crate::gate::weakened_policies::WeakenedPolicy;
-use crate::gate::{PolicyDocuments, weakened_policies};
+use crate::gate::weakened_policies::{self, WeakenedPolicy};
 use crate::guard::policy::Enforcement;
 use objects::ReviewInputArgs;
 use report::{ChangeKind, ReviewReport, ReviewTerms, review_clusters};
@@ -214,17 +213,14 @@ impl ReviewArgs {
         before: &PolicyVersion,
         after: &PolicyVersion,
     ) -> anyhow::Result<Vec<WeakenedPolicy>> {
-        let [old, new] = [before, after].map(|version| PolicyDocuments {
-            written: located(&version.written),
-            ..PolicyDocuments::default()
-        });
-
         let [base, head] = if self.is_of_branch() {
             self.against.read_placed(&Checkout::of(&self.from, &[])?)?
         } else {
             Default::default()
         };
-        Ok(weakened_policies::between(&[[&old, &new]], [&base, &head]))
+
+        let [old, new] = [before, after].map(|version| located(&version.written));
+        Ok(weakened_policies::of_versions([old, new], [&base, &head]))
     }
 
     /// Reads both versions with the files that a policy has left, because it may have moved to a

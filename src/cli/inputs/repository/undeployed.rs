@@ -8,7 +8,7 @@ use super::Scan;
 use super::deployers::{ARGO, Deployment};
 use super::flux_settings::is_setting;
 use super::kustomization::directory;
-use super::parts::{Kind, Parts, Use};
+use super::parts::{Kind, Part, Parts, Use};
 use super::recognize::is_chaos_or_policy;
 use super::walk::SourceIgnore;
 use crate::base::object::Object;
@@ -42,6 +42,8 @@ struct Rules<'r> {
     has_deployers: bool,
     /// The directories that Flux's Kustomizations deploy, each with that of the Kustomization.
     flux_dirs: BTreeMap<&'r Path, PathBuf>,
+    /// The kustomizations that list Flux's Kustomizations. Flux's bootstrap applies no other file beside such a one.
+    cluster_lists: BTreeSet<&'r Path>,
     /// The directories that may be deployed in a way that the repository does not show.
     uncertain_dirs: BTreeSet<&'r Path>,
     ignored: Option<SourceIgnore>,
@@ -51,7 +53,21 @@ fn kind_of(deployment: &Deployment) -> &str {
     &deployment.deployer.object.reference().kind
 }
 
+fn lists_flux_deployer(part: &Part, parts: &Parts) -> bool {
+    let mut objects = part.objects.iter().map(|(position, _)| &parts.manifests[*position].object);
+    part.kind == Kind::Bundle
+        && objects.any(|object| object.is("kustomize.toolkit.fluxcd.io", "Kustomization"))
+}
+
 impl<'r> Rules<'r> {
+    /// Whether a part is a file of Flux's Kustomizations that the list of its cluster leaves out.
+    fn is_unlisted(&self, part: &Part, object: &Object) -> bool {
+        part.kind == Kind::File
+            && object.is("kustomize.toolkit.fluxcd.io", "Kustomization")
+            && !self.scan.named.contains(&part.file)
+            && self.cluster_lists.iter().any(|list| directory(list) == directory(&part.file))
+    }
+
     fn new(scan: &'r Scan<'r>, parts: &'r Parts) -> Self {
         let all = parts.all.iter().filter(|part| !scan.is_shelved(&part.file));
         let deployments: Vec<_> =
@@ -86,6 +102,12 @@ impl<'r> Rules<'r> {
                         directory(&scan.identity_of(&own.deployer.file)).to_owned(),
                     )
                 })
+                .collect(),
+            cluster_lists: parts
+                .all
+                .iter()
+                .filter(|part| lists_flux_deployer(part, parts))
+                .map(|part| part.file.as_path())
                 .collect(),
             uncertain_dirs: unrendered
                 .map(|deployment| deployment.source.dir.as_path())
@@ -152,6 +174,7 @@ impl<'r> Rules<'r> {
             let use_of = |(position, _): &(usize, Use)| {
                 let Manifest { object, file, .. } = &parts.manifests[*position];
                 let own = match whole {
+                    _ if self.is_unlisted(part, object) => Use::TurnedOff,
                     Use::Applied => Use::Applied,
                     _ if self.scan.named.contains(&self.scan.identity_of(file)) => Use::Applied,
                     Use::Unclaimed => self.use_by_hand(object, &part.file),

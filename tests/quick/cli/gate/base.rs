@@ -130,6 +130,27 @@ fn review_compares_the_policies_as_they_are_deployed() {
 }
 
 #[test]
+fn review_finds_a_shelved_policy_and_a_wider_exemption() {
+    let strict = policy(&json!({"limits": {"maxDuration": "10m"}}));
+    let exemption = |names: &str| {
+        let spec = json!({"reason": "drill", "approvedBy": "us", "policies": ["baseline"], "permits": ["maxPods"],
+            "objects": {"names": [names]}, "from": "2026-11-21T10:00:00Z", "until": "2026-11-22T10:00:00Z"});
+        json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption", "metadata": {"name": "drill"}, "spec": spec})
+    };
+    let repository = repository();
+    repository.write("policies/strict.yaml", &strict);
+    repository.write("policies/drill.yaml", &exemption("kill")).commit();
+    assert_output(&review(&repository, &["--no-project"]), 0, &["0 newly allowed"]);
+
+    repository.write("policies/drill.yaml", &exemption("*"));
+    assert_output(&review(&repository, &["--no-project"]), 1, &["widens this Exemption"]);
+
+    repository.commit();
+    repository.remove("policies/strict.yaml").write("old/strict.yaml", &strict);
+    assert_output(&review(&repository, &["--no-project"]), 1, &["the policy is removed"]);
+}
+
+#[test]
 fn change_cannot_allow_its_chaos_by_a_label() {
     let protects = json!({"namespaces": {"matchLabels": {"tier": "prod"}}});
     let repository = repository();

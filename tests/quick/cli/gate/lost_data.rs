@@ -48,16 +48,47 @@ fn change_that_a_forced_sync_applies_by_recreating_the_claim_fails() {
     assert_output(&with("gp2", "20Gi"), 0, &["such as a typo"]);
 }
 
-#[test]
-fn removal_of_the_claim_with_the_dumps_needs_a_confirmation() {
-    let dump = json!({"command": ["sh", "-c", "mysqldump -h mysql --all-databases > /dumps/$(date +%F).sql"],
-        "volumeMounts": [{"name": "own", "mountPath": "/dumps"}]});
+fn dump_of(databases: &str) -> Value {
+    let command = format!("mysqldump -h mysql {databases} > /dumps/$(date +%F).sql");
+    let dump = json!({"command": ["sh", "-c", command], "volumeMounts": [{"name": "own", "mountPath": "/dumps"}]});
     let job = json!({"spec": {"template": {"spec": pod_with_claim("dumps", &dump)}}});
     let schedule = json!({"spec": {"schedule": "0 3 * * *", "jobTemplate": job}});
+    in_shop("batch/v1", "CronJob", "dump", &schedule)
+}
+
+#[test]
+fn new_command_of_a_dump_is_said_to_be_unchecked() {
+    let repository = with_mysql();
+    repository.write("apps/dump.yaml", &dump_of("--all-databases")).commit();
+    assert_lacks(&gate(&repository), "new command");
+
+    let output = gate(repository.write("apps/dump.yaml", &dump_of("--databases audit")));
+    assert_output(&output, 0, &["not checked whether the new command of CronJob shop/dump"]);
+}
+
+#[test]
+fn deployer_that_the_kustomization_of_its_cluster_leaves_out_removes_its_databases() {
+    let list = |resources: &[&str]| json!({"resources": resources});
+    let repository = Repository::with(&[
+        ("clusters/production/apps.yaml", &flux("apps", &json!({}))),
+        ("clusters/production/tools.yaml", &flux("tools", &json!({}))),
+        ("tools/settings.yaml", &in_shop("v1", "ConfigMap", "settings", &json!({}))),
+        (DATABASE_FILE, &database("orders")),
+    ]);
+    let with = |resources| {
+        repository.write("clusters/production/kustomization.yaml", &list(resources)).check(&[])
+    };
+
+    assert_passes(&with(&["apps.yaml", "tools.yaml"]));
+    assert_output(&with(&["tools.yaml"]), 1, &["Cluster shop/orders is denied"]);
+}
+
+#[test]
+fn removal_of_the_claim_with_the_dumps_needs_a_confirmation() {
     let dumps = claim("dumps", "gp2", "50Gi");
 
     let repository = with_mysql();
-    repository.write("apps/dump.yaml", &in_shop("batch/v1", "CronJob", "dump", &schedule));
+    repository.write("apps/dump.yaml", &dump_of("--all-databases"));
     repository.write("apps/dumps.yaml", &dumps).commit();
     let output = gate(repository.remove("apps/dumps.yaml"));
     assert_output(
