@@ -37,7 +37,7 @@ pub(super) const TWIN: Twin = Twin {
     preparation: Some("ALTER SYSTEM RESET shared_preload_libraries"),
     marker: || with_parameter(MARKER_PARAMETER),
     // Each pass counts the updated members first, and only then writes their StatefulSets.
-    second_marker: Some(|| with_parameter("firebreak.rehearsal_seen")),
+    second_marker: Some(|| with_parameter("firebreak.rehearsal_pass")),
     unfinished,
 };
 

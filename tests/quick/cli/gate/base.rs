@@ -138,7 +138,7 @@ fn review_finds_a_shelved_policy_and_a_wider_exemption() {
         json!({"apiVersion": "firebreak.dev/v1alpha1", "kind": "Exemption", "metadata": {"name": "drill"}, "spec": spec})
     };
     let repository = repository();
-    repository.write("policies/strict.yaml", &strict);
+    repository.write(KILL_FILE, &kill_replica()).write("policies/strict.yaml", &strict);
     repository.write("policies/drill.yaml", &exemption("kill")).commit();
     assert_output(&review(&repository, &["--no-project"]), 0, &["0 newly allowed"]);
 
