@@ -670,6 +670,30 @@ async fn stop_all_fails_if_a_kind_of_chaos_cannot_be_listed() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn stop_all_names_an_unlabelled_job_that_can_delete_a_member() {
+    let cluster = TestCluster::start().await;
+    cluster.serve("batch/v1", "Job");
+    cluster.add(namespace("team"));
+    let member = json!({"metadata": {"labels": {"application": "patroni", "cluster-name": "pg", "role": "primary"}},
+        "spec": {"containers": [{"name": "main", "image": "postgres:16"}], "nodeName": "node"}});
+    cluster.add(ready_pod("team/pg-0", &member));
+    let job_that_deletes = |pod: &str| {
+        let container = json!({"name": "main", "image": "kubectl", "command": ["kubectl", "delete", "pod", pod]});
+        let job = json!({"spec": {"template": {"spec": {"containers": [container]}}}});
+        resource("batch/v1", "Job", &format!("team/delete-{pod}"), &job)
+    };
+    let stop = || cluster.run(&["stop", "--all", "--timeout", "0s"]);
+
+    cluster.add(job_that_deletes("web-0"));
+    assert_output(&stop(), 0, &["no chaos is live"]);
+
+    cluster.add(job_that_deletes("pg-0"));
+    let advice = "kubectl delete job delete-pg-0 --namespace team";
+    assert_output(&stop(), 1, &[advice, "a database can still be hit"]);
+    assert_output(&cluster.run(&["status"]), 0, &[advice]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn stop_all_pauses_chaos_and_resume_leaves_it_paused() {
     let cluster = TestCluster::start().await;
     cluster.add_chaos();

@@ -119,6 +119,7 @@ pub(super) async fn fetch(
     );
     if let Ok((inventory, _)) = &cluster {
         notices.find_outages(inventory, namespace, destination);
+        notices.find_unlabelled(inventory, namespace);
     }
 
     let mut syncs = SyncNotes::default();

@@ -10,6 +10,7 @@ use crate::api::policy::EXEMPTION;
 use crate::api::policy::exemption::Override;
 use crate::api::stop::StoppedObject;
 use crate::base::advice::Destination;
+use crate::base::object::ObjectRef;
 use crate::cli::report::outage::OutageReport;
 use crate::cli::terminal::style::Paint;
 use crate::cluster::k8s::chaos::stuck_pods;
@@ -21,6 +22,7 @@ use crate::operators::BackupPlugin;
 use crate::run::supervise::existing::ExistingChaos;
 use crate::run::supervise::replacement::{delete_by_server_command, delete_command};
 use crate::run::supervise::sidecars::{FailedPods, entry_without_record};
+use crate::run::supervise::unlabelled;
 use crate::server::process::webhook_configurations::{are_lifted, restore_command};
 
 #[derive(Debug, Clone, Default, PartialEq, Serialize)]
@@ -36,6 +38,9 @@ pub(super) struct Notices {
     #[serde(skip)]
     deletions_by_server: Vec<String>,
     webhooks_lifted: bool,
+    /// The running workloads that can harm a database, and are not labelled as chaos.
+    #[serde(skip)]
+    unlabelled: Vec<ObjectRef>,
 }
 
 impl Notices {
@@ -69,6 +74,7 @@ impl Notices {
             left_down,
             deletions_by_server: Vec::new(),
             outages: None,
+            unlabelled: Vec::new(),
             webhooks_lifted: Box::pin(are_lifted(&client.client())).await,
         }
     }
@@ -87,6 +93,12 @@ impl Notices {
                 .filter_map(|group| OutageReport::of(inventory, group, now, destination))
                 .collect(),
         );
+    }
+
+    pub(super) fn find_unlabelled(&mut self, inventory: &Inventory, namespace: Option<&str>) {
+        let is_shown =
+            |workload: &&ObjectRef| namespace.is_none_or(|name| workload.namespace == name);
+        self.unlabelled = unlabelled::running(inventory).filter(is_shown).cloned().collect();
     }
 
     /// Says what is down, and after `before` what is back.
@@ -130,6 +142,9 @@ impl Notices {
                 "  to put them back, an administrator runs: {}",
                 restore_command().line(destination)
             );
+        }
+        for workload in &self.unlabelled {
+            let _ = writeln!(text, "{}", unlabelled::warning(workload).sentence(destination));
         }
         for own in self.overrides.iter().flatten() {
             let _ = writeln!(text, "{}", Paint::failure(&format!("OVERRIDE {own}")));

@@ -199,6 +199,7 @@ impl Stopping {
             sleep(POLL_INTERVAL).await;
             Box::pin(progress.advance(client, selection, cause)).await;
         }
+        Box::pin(progress.find_unlabelled(client, selection)).await;
         announced?;
         progress.advise(client, *since).await;
         let outcome = progress.report(&args.live.destination(), out)?;

@@ -17,15 +17,16 @@ use crate::cli::terminal::sanitize::sanitize_text;
 use crate::cluster::k8s::chaos;
 use crate::cluster::k8s::dynamic::DynamicClient;
 use crate::cluster::k8s::stored_runs::{StoredRun, list_all};
+use crate::guard::judge::is_in_scope;
 use crate::model::inventory::{ActiveStop, Inventory, Origin};
 use crate::run::sanctioned::RUN_KIND;
 use crate::run::supervise::attempt::Attempt;
 use crate::run::supervise::existing::{ChaosObject, ExistingChaos};
 use crate::run::supervise::hold::SyncNotes;
 use crate::run::supervise::replacement::{Overdue, delete_by_server_command};
-use crate::run::supervise::runs;
 use crate::run::supervise::sidecars::{FailedPods, is_unfinished_pod};
 use crate::run::supervise::stop::StopCause;
+use crate::run::supervise::{runs, unlabelled};
 use crate::run::target::stop_covers;
 use crate::server::controller::run::changes::revert;
 
@@ -71,6 +72,8 @@ pub(super) struct Progress {
     objects: Vec<StoppedObject>,
     /// Errors from listing kinds that neither the caller nor the server could list.
     unlisted: Vec<String>,
+    /// The running workloads in scope that can harm a database, and that a stop does not end.
+    unlabelled: Vec<ObjectRef>,
     /// Objects that the caller was not allowed to stop.
     refused: Vec<ObjectRef>,
     /// Whether only some of the cluster's chaos is selected.
@@ -167,6 +170,33 @@ impl Progress {
             .collect();
     }
 
+    /// Looks for harmful workloads that are not labelled as chaos. The cluster is read only if there may be one.
+    pub(super) async fn find_unlabelled(&mut self, client: &DynamicClient, selection: &Selection) {
+        let is_selected = |object: &&Object| match selection {
+            Selection::All => true,
+            Selection::Scope(stop, inventory) => {
+                let reading = crate::chaos::read(object, inventory.referenced_objects());
+                is_in_scope(&ActiveStop::read(stop), object, &reading, inventory)
+            }
+            Selection::Unknown(_) | Selection::Objects(_) => false,
+        };
+        let suspects = self.listed.iter().filter(|object| unlabelled::may_be_one(object));
+        let suspects: BTreeSet<&ObjectRef> =
+            suspects.filter(is_selected).map(Object::reference).collect();
+        if suspects.is_empty() {
+            return;
+        }
+
+        // On-call may not be allowed to read the whole cluster. Each suspect then counts.
+        self.unlabelled = match Box::pin(read_cluster(&client.client())).await {
+            Ok((inventory, _)) => {
+                let running = unlabelled::running(&inventory);
+                running.filter(|workload| suspects.contains(workload)).cloned().collect()
+            }
+            Err(_) => suspects.into_iter().cloned().collect(),
+        };
+    }
+
     /// Adds what the server reports about the objects that the caller cannot see. Returns whether the
     /// server may yet stop or list something that the caller cannot.
     pub(super) fn merge(&mut self, server: EmergencyStopStatus) -> bool {
@@ -208,7 +238,7 @@ impl Progress {
             object.address(destination);
         }
         write!(out, "{}", sanitize_text(&self.render(destination)))?;
-        Ok(Outcome::from_counts(self.remaining() + self.unlisted.len(), 0))
+        Ok(Outcome::from_counts(self.remaining() + self.unlisted.len() + self.unlabelled.len(), 0))
     }
 
     fn remaining(&self) -> usize {
@@ -226,11 +256,18 @@ impl Progress {
         }));
         lines.extend(self.unlisted.iter().map(|it| format!("not verified: {it}")));
         lines.extend(self.syncs.lines(!self.is_unguarded));
+        let warnings = self.unlabelled.iter().map(unlabelled::warning);
+        lines.extend(warnings.map(|warning| warning.sentence(destination)));
+
         let remaining = self.remaining();
         let all = self.objects.len();
         lines.push(match remaining {
             0 if !self.unlisted.is_empty() => {
                 "chaos of the kinds that could not be listed may still be live".to_owned()
+            }
+            0 if !self.unlabelled.is_empty() => {
+                "nothing that is labelled as chaos is left, but a database can still be hit"
+                    .to_owned()
             }
             0 if self.is_partial && all == 0 => "none of the selected chaos is live".to_owned(),
             0 if self.is_partial => "the selected chaos has stopped".to_owned(),
