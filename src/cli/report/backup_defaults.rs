@@ -4,7 +4,9 @@ use std::io::Write;
 
 use jiff::Timestamp;
 use serde::Serialize;
-use similar::TextDiff;
+use similar::algorithms::{Capture, Replace, lcs};
+use similar::group_diff_ops;
+use similar::udiff::UnifiedHunkHeader;
 
 use super::ReportedObject;
 use crate::backup::{self, BackupSkip, BackupSkipReason, Companions, Injection, additions};
@@ -275,9 +277,21 @@ fn write_unified_diff(
     after: &str,
     (old, new): &(String, String),
 ) -> anyhow::Result<()> {
-    let diff = TextDiff::from_lines(before, after);
-    let mut diff = diff.unified_diff();
-    write!(out, "{}", diff.context_radius(DIFF_CONTEXT_LINES).header(old, new))?;
+    // `TextDiff` would compile every algorithm several times, which adds half a megabyte to the binary.
+    let [before, after] = [before, after].map(|text| text.lines().collect::<Vec<_>>());
+    let mut edits = Replace::new(Capture::new());
+    lcs::diff_deadline_raw(&mut edits, &before, 0..before.len(), &after, 0..after.len(), None)?;
+
+    let hunks = group_diff_ops(edits.into_inner().into_ops(), DIFF_CONTEXT_LINES);
+    if !hunks.is_empty() {
+        writeln!(out, "--- {old}\n+++ {new}")?;
+    }
+    for hunk in hunks {
+        writeln!(out, "{}", UnifiedHunkHeader::new(&hunk))?;
+        for line in hunk.iter().flat_map(|edit| edit.iter_changes(&before, &after)) {
+            writeln!(out, "{}{}", line.tag(), line.value())?;
+        }
+    }
     Ok(())
 }
 
