@@ -99,12 +99,13 @@ def gate(directory: Path, scale: int) -> Rows:
     repository.applications(directory / "applications", APPLICATIONS * scale)
     repository.overlays(directory / "overlays", OVERLAYS * scale)
     for root, line, expected in [
-        ("applications", "check chaos/kill.yaml", "/kill "),
+        ("applications", "check FILE", "/kill "),
         ("applications", "check . --base HEAD", "DeletionUnconfirmed"),
         ("applications", "risks .", "databases: "),
         ("overlays", "check .", "/kill "),
     ]:
-        measured = cost.of_command([str(current()), *line.split()], directory / root, expected)
+        arguments = line.replace("FILE", "chaos/kill.yaml").split()
+        measured = cost.of_command([str(current()), *arguments], directory / root, expected)
         yield f"Command, on {root}", f"`{line}`", measured
 
 
