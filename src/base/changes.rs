@@ -197,6 +197,11 @@ impl FieldPattern {
         self.0.len() > path.len() && self.agrees_with(path)
     }
 
+    /// Returns the length of each start of the pattern that ends in any entry of a list or a map.
+    pub(crate) fn entry_depths(&self) -> impl Iterator<Item = usize> {
+        (1..=self.0.len()).filter(|depth| self.0[depth - 1] == "*")
+    }
+
     fn agrees_with(&self, path: &[Step<'_>]) -> bool {
         self.0.iter().zip(path).all(|(pattern, step)| step_matches(pattern, step.text()))
     }

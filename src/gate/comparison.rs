@@ -35,6 +35,20 @@ impl<'d> Declared<'d> {
         clusters
     }
 
+    /// Returns the Namespaces that the base does not declare in the same way, by name.
+    pub(super) fn namespaces_changed_since(&self, base: &Self) -> BTreeMap<&'d str, &'d Object> {
+        let earlier = base.namespaces();
+        let mut changed = self.namespaces();
+        changed.retain(|name, namespace| earlier.get(name) != Some(&*namespace));
+        changed
+    }
+
+    fn namespaces(&self) -> BTreeMap<&'d str, &'d Object> {
+        let objects = self.objects.iter().copied().map(|placed| &placed.object);
+        let namespaces = objects.filter(|object| object.is("", "Namespace"));
+        namespaces.map(|namespace| (namespace.reference().name.as_str(), namespace)).collect()
+    }
+
     /// Returns the cluster as it would be if all ran as it is written.
     pub(super) fn inventory(&self) -> &Inventory {
         self.inventory.get_or_init(|| {
@@ -54,6 +68,8 @@ pub(super) struct Comparison<'c> {
     pub(super) after: &'c World<'c>,
     /// What the base declares.
     pub(super) declared: &'c Declared<'c>,
+    /// The Namespaces that the commit adds or edits, by name. A sync applies them before their workloads.
+    pub(super) changed_namespaces: &'c BTreeMap<&'c str, &'c Object>,
 }
 
 impl<'c> Comparison<'c> {
@@ -99,8 +115,8 @@ impl<'c> Comparison<'c> {
         let ObjectRef { namespace, name, .. } = cron_job.reference();
         let mut groups = self.declared.inventory().groups_in(namespace).map(|(_, group)| group);
         groups.find(|group| {
-            let own = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
-            own.is_some_and(|own| (&own.0, &own.1) == (namespace, name))
+            let backup = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
+            backup.is_some_and(|backup| (&backup.0, &backup.1) == (namespace, name))
         })
     }
 
@@ -110,7 +126,7 @@ impl<'c> Comparison<'c> {
             let pod = &cron_job.value()["spec"]["jobTemplate"]["spec"]["template"]["spec"];
             let lists = ["initContainers", "containers"].map(|list| pod[list].as_array());
             let containers = lists.into_iter().flatten().flatten();
-            containers.map(|own| json!([own["command"], own["args"]])).collect()
+            containers.map(|container| json!([container["command"], container["args"]])).collect()
         };
         if !old.is("batch", "CronJob") || commands(old) == commands(new) {
             return None;

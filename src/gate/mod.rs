@@ -122,12 +122,19 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
     let declared_before = Declared::by_cluster(before.objects, commit.profiles);
     let declared_after = Declared::by_cluster(after.objects, commit.profiles);
     for (cluster, changes) in &by_cluster {
+        let declared = &declared_before[cluster];
+        let changed_namespaces = declared_after
+            .get(cluster)
+            .map(|after| after.namespaces_changed_since(declared))
+            .unwrap_or_default();
+
         for worlds in commit.worlds_of(*cluster) {
             let comparison = Comparison {
                 commit,
                 before: worlds.0,
                 after: worlds.1,
-                declared: &declared_before[cluster],
+                declared,
+                changed_namespaces: &changed_namespaces,
             };
             comparison.judge(changes, &mut judgement);
         }

@@ -1,5 +1,7 @@
 //! Judges what a commit leaves of each database, as the webhook will judge the updates of its sync.
 
+use std::borrow::Cow;
+
 use super::causes::with_cause;
 use super::comparison::{Comparison, sync_request};
 use super::{Placed, World};
@@ -84,7 +86,7 @@ impl Comparison<'_> {
 
     pub(super) fn judge_harms(&self, request: &Request) -> Option<Verdict> {
         if let Some(cluster) = self.cluster() {
-            let harms = update::harms(request, cluster);
+            let harms = update::harms(request, &self.with_synced_namespace(cluster, request));
             if !harms.is_empty() || update::concerns(request, cluster) {
                 return self.weigh(request, &harms, cluster);
             }
@@ -92,7 +94,19 @@ impl Comparison<'_> {
 
         // A database that a snapshot lacks is still in the base.
         let declared = self.declared.inventory();
-        self.weigh(request, &update::harms(request, declared), declared)
+        let harms = update::harms(request, &self.with_synced_namespace(declared, request));
+        self.weigh(request, &harms, declared)
+    }
+
+    fn with_synced_namespace<'i>(
+        &self,
+        inventory: &'i Inventory,
+        request: &Request,
+    ) -> Cow<'i, Inventory> {
+        match self.changed_namespaces.get(request.target.namespace.as_str()) {
+            Some(namespace) => inventory.with_pod_security_of(namespace),
+            None => Cow::Borrowed(inventory),
+        }
     }
 
     fn weigh(&self, request: &Request, harms: &[Harm], inventory: &Inventory) -> Option<Verdict> {

@@ -1,8 +1,9 @@
 # What a change of each field of an operator's resource means for its database. The keys are those of `updates` in a
-# DatabaseProfile, those of profiles/workloads.yaml, and these two:
+# DatabaseProfile, those of profiles/workloads.yaml, and these three:
 #
 # database  path of the database's name, in a kind that only serves one
 # deletion  what the deletion of such an object does
+# stores    the fields that say where backups go, and with which key
 #
 # The number of members, and the part that describes them, come from the operator's `Settings`. A field that is not
 # listed gets a warning. Leave it so if it may decide what runs on the data, where the data is, who is a member or who
@@ -12,6 +13,9 @@
   version: [spec.imageCatalogRef.major, spec.imageName]
   claims: [spec.storage|walStorage, spec.tablespaces.*.storage]
   dataNames: [spec.tablespaces.*.name]
+  stores:
+    - spec.backup.barmanObjectStore.destinationPath|serverName|endpointURL|endpointCA|*Credentials
+    - spec.plugins.*.parameters.barmanObjectName|serverName
   fixed: [spec.postgresUID|postgresGID]
   judged:
     - spec.postgresql.synchronous.method|number
@@ -66,6 +70,9 @@
           .replace(' ', '').replace('kB', 'KB').replace('B', 'i')).isLessThan(quantity(string(object.spec.resources.limits.memory)))
       effect: leaves the members a memory limit that is not above shared_buffers, so they are killed for lack of memory
 
+- kind: ObjectStore.barmancloud.cnpg.io
+  stores: [spec.configuration.destinationPath|serverName|endpointURL|endpointCA|*Credentials]
+
 - kind: Pooler.postgresql.cnpg.io
   database: spec.cluster.name
   deletion: takes a pooler, whose clients no longer reach the database
@@ -89,6 +96,11 @@
     - spec.instances.*.dataVolumeClaimSpec|walVolumeClaimSpec
     - spec.instances.*.tablespaceVolumes.*.dataVolumeClaimSpec
   dataNames: &crunchy-names [spec.instances.*.tablespaceVolumes.*.name]
+  stores: &crunchy-stores
+    # The name stands for a repository on a volume, whose size may change.
+    - spec.backups.pgbackrest.repos.*.name|s3|gcs|azure
+    - spec.backups.pgbackrest.configuration
+    - spec.backups.pgbackrest.global.repo*-path|repo*-cipher-*|repo*-s3-*|repo*-gcs-*|repo*-azure-*|repo*-storage-*
   judged: [spec.paused|shutdown, spec.instances.*.name]
   harmless: [spec.metadata|imagePullPolicy|userInterface|dataSource]
   settings:
@@ -106,18 +118,29 @@
     - spec.patroni.dynamicConfiguration.postgresql.pg_hba
     - spec.patroni.dynamicConfiguration.pause|standby_cluster
     - spec.patroni.switchover
-  rules: &crunchy-rules
-    - fields: [spec.standby]
+  rules:
+    - &crunchy-standby
+      fields: [spec.standby]
       when: object.spec.?standby.hasValue() && object.spec.standby.?enabled.orValue(true)
       effect: makes its postgresql database a standby of another one, so that every write fails
-    - fields: [spec.proxy]
+    - &crunchy-pooler
+      fields: [spec.proxy]
       when: object.spec.?proxy.?pgBouncer.optMap(pooler, pooler.?replicas.orValue(1)).orValue(0) == 0
       effect: stops its pooler, whose clients no longer reach the database
+    - fields: [spec.backups]
+      when: >-
+        object.spec.?backups.?pgbackrest.?repos.orValue([]).size() == 0
+        && object.metadata.?annotations[?'postgres-operator.crunchydata.com/authorizeBackupRemoval'].orValue('') != 'true'
+      effect: removes spec.backups, so its operator stops reconciling the cluster
+      safeWay: >-
+        to have it go on, and delete the backups that are on volumes, also add the annotation
+        `postgres-operator.crunchydata.com/authorizeBackupRemoval: "true"`
 
 - kind: PerconaPGCluster.pgv2.percona.com
   version: [spec.postgresVersion, spec.image]
   claims: *crunchy-claims
   dataNames: *crunchy-names
+  stores: *crunchy-stores
   judged: [spec.pause|unmanaged]
   harmless: [spec.metadata|imagePullPolicy|dataSource]
   settings:
@@ -133,11 +156,12 @@
     - spec.patroni.dynamicConfiguration.postgresql.pg_hba
     - spec.patroni.dynamicConfiguration.pause|standby_cluster
     - spec.patroni.switchover|removeDataDirectoryOnDivergedTimelines
-  rules: *crunchy-rules
+  rules: [*crunchy-standby, *crunchy-pooler]
 
 - kind: postgresql.acid.zalan.do
   version: [spec.postgresql.version, spec.dockerImage]
   claims: [spec.volume]
+  stores: [spec.env.WAL*_BUCKET*|WAL*_PREFIX|WAL*_KEY*|WAL*_ENDPOINT|AWS_ENDPOINT|AWS_ACCESS_KEY_ID|AWS_SECRET_ACCESS_KEY]
   harmless:
     - spec.clone|maintenanceWindows|*ServiceAnnotations
     - spec.patroni.initdb
@@ -166,6 +190,7 @@
 - kind: MariaDB.k8s.mariadb.com
   version: [spec.image]
   claims: [spec.storage]
+  stores: [spec.pointInTimeRecoveryRef]
   judged: [spec.suspend]
   harmless:
     - spec.metrics|bootstrapFrom|connection|primaryConnection|secondaryConnection|replicasAllowEvenNumber
@@ -190,9 +215,19 @@
         && (object.spec.maintenance.?readOnly.orValue(false) || object.spec.maintenance.?cordon.orValue(false))
       effect: closes its mariadb database for maintenance, so that writes fail
 
+- kind: Backup.k8s.mariadb.com
+  stores: [spec.storage.s3|volume]
+
+- kind: PhysicalBackup.k8s.mariadb.com
+  stores: [spec.storage.s3|azureBlob|volume]
+
 - kind: InnoDBCluster.mysql.oracle.com
   version: [spec.version]
   claims: [spec.datadirVolumeClaimTemplate]
+  stores:
+    - spec.backupProfiles.*.dumpInstance|snapshot.storage
+    - spec.backupSchedules.*.backupProfile.dumpInstance|snapshot.storage
+    - spec.backupSchedules.*.backupProfileName
   harmless: [spec.podAnnotations|podLabels|imagePullPolicy|initDB]
   settings:
     - spec.metrics|logs
@@ -205,6 +240,7 @@
 - kind: PerconaXtraDBCluster.pxc.percona.com
   version: [spec.pxc.image, spec.upgradeOptions.apply]
   claims: [spec.pxc.volumeSpec]
+  stores: [spec.backup.storages.*.type|s3|azure, spec.backup.schedule.*.storageName, spec.backup.pitr.storageName]
   judged: [spec.pause]
   harmless: [spec.ignoreAnnotations|ignoreLabels|enableCRValidationWebhook|enableVolumeExpansion|passwordGenerationOptions]
   settings:
@@ -226,6 +262,10 @@
 - kind: PerconaServerMySQL.ps.percona.com
   version: [spec.mysql.image, spec.upgradeOptions.apply]
   claims: [spec.mysql.volumeSpec]
+  stores:
+    - spec.backup.storages.*.type|s3|gcs|azure|encryptionKeySecret
+    - spec.backup.schedule.*.storageName
+    - spec.backup.pitr.binlogServer.storage
   fixed: [spec.mysql.clusterType]
   judged: [spec.pause]
   harmless: [spec.ignoreAnnotations|ignoreLabels|metadata|enableVolumeExpansion]
@@ -239,6 +279,7 @@
   version: [spec.image, spec.upgradeOptions.apply]
   components: [spec.sharding.mongos|configsvrReplSet, spec.replsets.*.arbiter|hidden|nonvoting]
   claims: [spec.replsets.*.volumeSpec, spec.sharding.configsvrReplSet.volumeSpec]
+  stores: [spec.backup.storages.*.type|main|s3|minio|gcs|azure|filesystem, spec.backup.tasks.*.storageName]
   judged: [spec.pause, spec.replsets.*.name, spec.sharding.configsvrReplSet.size]
   harmless: [spec.ignoreAnnotations|ignoreLabels|imagePullPolicy|enableVolumeExpansion|enableExternalVolumeAutoscaling]
   settings:

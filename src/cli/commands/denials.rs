@@ -205,7 +205,7 @@ impl DenialsArgs {
                 let kind = if self.audit { "audited denials" } else { "denials" };
                 writeln!(
                     out,
-                    "no {kind} found in the last {since}, among {}",
+                    "no {kind} found in the last {since}, among {}; dry runs are not recorded",
                     sanitize_text(&searched)
                 )?;
             }

@@ -218,11 +218,12 @@ impl PolicySelection {
                 "note: these Exemptions apply once they have synced, and you have replaced the snapshot if you use one: {unsynced}"
             ));
         }
-        for own in self.candidates.iter().filter(|own| is_replacement_without_edition(&own.object))
+        for policy in
+            self.candidates.iter().filter(|policy| is_replacement_without_edition(&policy.object))
         {
             remarks.push(format!(
                 "warning: your policy {} lacks `edition: 2027`, so the built-in one still applies here; in a cluster yours replaces it, and keeps none of its limits",
-                own.name()
+                policy.name()
             ));
         }
         for built_in in self.applied().filter(|candidate| candidate.source == PolicySource::BuiltIn)

@@ -155,9 +155,9 @@ impl PolicyWindows {
 
     /// Returns the permit for each blackout.
     pub(super) fn permits(&self) -> impl Iterator<Item = String> {
-        let own = self.blackouts.blackouts.iter().map(|blackout| &blackout.name);
+        let of_times = self.blackouts.blackouts.iter().map(|blackout| &blackout.name);
         let of_backups = self.backups.iter().map(|blackout| &blackout.name);
-        own.chain(of_backups).map(|name| permit::of_blackout(name))
+        of_times.chain(of_backups).map(|name| permit::of_blackout(name))
     }
 
     /// Returns the blackouts for a database's scheduled backups, or an error if a backup schedule

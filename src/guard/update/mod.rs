@@ -21,6 +21,7 @@ mod workload;
 mod part;
 mod standbys;
 mod operated;
+mod stores;
 mod resource;
 mod successor;
 mod adoption;

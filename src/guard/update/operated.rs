@@ -9,6 +9,7 @@ use super::declared::backups_stopped;
 use super::fields::{Field, Fields};
 use super::harm::Harm;
 use super::part::{Part, are_linked};
+use super::stores;
 use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
@@ -170,12 +171,13 @@ pub(super) fn of_setting(
         if before.is_scheduled() && !after.is_scheduled() {
             harms.push(Harm::intent(format!("leaves {group} without scheduled backups")).to(id));
         }
+
+        let mut harm = None;
         if change.new.is_some() && !inventory.is_from_manifests() {
-            harms.extend(
-                shared_archive(Some(&before), &after, operator, inventory, claims)
-                    .map(|harm| harm.to(id)),
-            );
+            harm = shared_archive(Some(&before), &after, operator, inventory, claims);
         }
+        let harm = harm.or_else(|| stores::harm(change.old?, change.new?));
+        harms.extend(harm.map(|harm| harm.to(id)));
     }
     harms
 }

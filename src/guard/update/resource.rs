@@ -9,9 +9,10 @@ use super::field_harms::Subject;
 use super::fields::Fields;
 use super::harm::Harm;
 use super::restart::{RESTARTED_AT, Restart};
-use super::{clients, operated};
+use super::{clients, operated, stores};
 use crate::base::changes::{Step, resolve};
 use crate::base::object::Object;
+use crate::guard::policy::Reason;
 use crate::model::inventory::{ArchiveClaim, Meaning, PodId, Shape, UpdateTable};
 use crate::operators::DatabaseOperator;
 
@@ -94,6 +95,13 @@ fn of_update(
         if harms.iter().all(|earlier| earlier.effect != harm.effect) {
             harms.push(harm);
         }
+    }
+    // A denial that concerns the backups says more.
+    let is_about_backups = |harm: &Harm| {
+        matches!(harm.code(), Some(Reason::BackupsStopped | Reason::BackupArchiveShared))
+    };
+    if !harms.iter().any(is_about_backups) {
+        harms.extend(stores::harm(old, new));
     }
     harms.extend(of_restart(change, &mut fields, restarts_all, operator));
     harms.extend(running.and_then(|affected| clients::of_labels(change, affected)));

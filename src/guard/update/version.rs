@@ -4,6 +4,7 @@ use super::harm::{Harm, WayPast};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
 use crate::model::inventory::{EngineFacts, SafeUpgrades, Version};
+use crate::operators::DatabaseOperator;
 
 /// Annotation with the major version to which a database's data is being moved on purpose.
 pub(crate) const CONFIRM_VERSION: &str = "firebreak.dev/confirm-version";
@@ -170,7 +171,14 @@ impl Upgrade<'_> {
         };
         match (from.map(|version| version.major), to.map(|version| version.major)) {
             (Some(from), Some(to)) if from != to => {
-                Some(moved(&what, &from.to_string(), to.to_string(), to < from))
+                let harm = moved(&what, &from.to_string(), to.to_string(), to < from);
+                let operator = DatabaseOperator::of_resource(self.new);
+                match operator.and_then(|operator| operator.data.upgrade_kind) {
+                    Some(kind) if from < to => Some(harm.with_safe_way(format!(
+                        "first take a backup, and upgrade with a {kind}, because this change alone converts no data"
+                    ))),
+                    Some(_) | None => Some(harm),
+                }
             }
             // A variable, a digest or a bounded range may still hold the same version.
             (Some(known), None) => {

@@ -117,6 +117,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         claims: ClaimDeletion::Owned,
         claim_names: "{name}-*-*-pgdata",
         restored_with: "create a PostgresCluster whose `spec.dataSource.pgbackrest` names the repository, its path and the stanza `db`",
+        upgrade_kind: Some("PGUpgrade"),
         restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,
         restores_in_place: pgbackrest::restores_in_place,
         requested_restore: pgbackrest::restore_to_a_time,

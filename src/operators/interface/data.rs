@@ -33,6 +33,8 @@ pub(crate) struct DataFacts {
     pub(crate) pause_annotations: &'static [&'static str],
     /// The object that restores a backup over the live database.
     pub(crate) restore: Option<RestoreResource>,
+    /// The kind of object that converts the data to a new major version, if a change of the resource does not.
+    pub(crate) upgrade_kind: Option<&'static str>,
     pub(crate) logical_database: Option<LogicalDatabase>,
     /// Whether the deletion of a backup object can delete the backup's data.
     pub(crate) deletes_backups: bool,
@@ -88,6 +90,7 @@ impl DataFacts {
         schedule_kinds: &[],
         pause_annotations: &[],
         restore: None,
+        upgrade_kind: None,
         logical_database: None,
         deletes_backups: false,
         restored_with: "",

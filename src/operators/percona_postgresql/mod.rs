@@ -41,6 +41,7 @@ pub(super) const OPERATOR: DatabaseOperator = DatabaseOperator {
         claim_names: "{name}-*-*-pgdata",
         restored_with: "create a PerconaPGCluster whose `spec.dataSource.pgbackrest` names the repository, its path and the stanza `db`",
         restore: Some(RestoreResource { kind: "PerconaPGRestore", database: "/spec/pgCluster" }),
+        upgrade_kind: Some(PERCONA_PG_UPGRADE.name()),
         restore_annotations: pgbackrest::RESTORE_ANNOTATIONS,
         restores_in_place: pgbackrest::restores_in_place,
         requested_restore: pgbackrest::restore_to_a_time,

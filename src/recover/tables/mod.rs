@@ -72,7 +72,7 @@ fn quote(mark: char, text: &str) -> String {
 }
 
 /// Finds the tables that a user has named. A name matches as it is written, and otherwise in any case.
-pub(crate) fn find(wanted: &[String], all: &[Table]) -> Result<Vec<Table>, String> {
+pub(crate) fn find(wanted: &[String], all: &[Table], database: &str) -> Result<Vec<Table>, String> {
     let mut tables = Vec::new();
     for name in wanted {
         let matching = |is_same: fn(&str, &str) -> bool| -> Vec<&Table> {
@@ -90,7 +90,9 @@ pub(crate) fn find(wanted: &[String], all: &[Table]) -> Result<Vec<Table>, Strin
             [table] => tables.push(Table::clone(table)),
             [] => {
                 let hint = did_you_mean(nearest(name, all.iter().map(|table| table.name.as_str())));
-                return Err(format!("the copy has no table {name:?}{hint}"));
+                return Err(format!(
+                    "the copy has no table {name:?} in its database {database}{hint}"
+                ));
             }
             several => {
                 let names: Vec<String> = several.iter().map(|table| table.qualified()).collect();
@@ -157,12 +159,16 @@ mod tests {
             ("`Order Lines`", 2),
             ("old.prices", 4),
         ] {
-            assert_eq!(find(&[name.to_owned()], &all), Ok(vec![all[position].clone()]), "{name}");
+            assert_eq!(
+                find(&[name.to_owned()], &all, "shop"),
+                Ok(vec![all[position].clone()]),
+                "{name}"
+            );
         }
         for (name, cause) in
             [("prices", "public.prices, old.prices"), ("INVOICE", "any of"), ("pricse", "prices")]
         {
-            assert!(find(&[name.to_owned()], &all).unwrap_err().contains(cause), "{name}");
+            assert!(find(&[name.to_owned()], &all, "shop").unwrap_err().contains(cause), "{name}");
         }
     }
 

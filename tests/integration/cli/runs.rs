@@ -691,6 +691,7 @@ async fn stop_all_names_an_unlabelled_job_that_can_delete_a_member() {
     let advice = "kubectl delete job delete-pg-0 --namespace team";
     assert_output(&stop(), 1, &[advice, "a database can still be hit"]);
     assert_output(&cluster.run(&["status"]), 0, &[advice]);
+    assert_output(&cluster.run(&["status", "-o", "json"]), 0, &["\"Job team/delete-pg-0\""]);
 }
 
 #[tokio::test(flavor = "multi_thread")]

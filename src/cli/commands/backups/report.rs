@@ -143,6 +143,9 @@ pub(super) struct RecoveryWindow {
     pub(super) from: Option<Timestamp>,
     /// `None` if the window is open and no time is reported.
     pub(super) until: Option<Timestamp>,
+    /// Whether `until` is only the last time at which the archive was verified.
+    #[serde(skip)]
+    pub(super) may_end_later: bool,
 }
 
 #[derive(Clone, Copy, Serialize)]
@@ -261,9 +264,14 @@ fn unknown_store_warning(database: Assessment<'_>, destination: &Destination) ->
 }
 
 fn recovery_window(database: Assessment<'_>) -> RecoveryWindow {
-    let without_times = |state| RecoveryWindow { state, from: None, until: None };
+    let without_times =
+        |state| RecoveryWindow { state, from: None, until: None, may_end_later: false };
     match database.archive() {
-        Archive::Open { from, until } => RecoveryWindow { state: WindowState::Open, from, until },
+        Archive::Open { from, until } => {
+            let has_no_known_end = database.reach().is_ok_and(|reach| reach.until.is_none());
+            let may_end_later = until.is_some() && has_no_known_end;
+            RecoveryWindow { state: WindowState::Open, from, until, may_end_later }
+        }
         Archive::Off => without_times(WindowState::Off),
         Archive::WithoutBase(_) if database.awaits_first_backup() => {
             without_times(WindowState::Unknown)

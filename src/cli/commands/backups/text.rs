@@ -128,7 +128,11 @@ fn row(it: &DatabaseBackups, now: Timestamp) -> [String; WIDE] {
 fn window(window: &RecoveryWindow, now: Timestamp) -> String {
     let ago = |at| ago(u64::try_from(now.duration_since(at).as_secs()).unwrap_or(0));
     // An archiver that reports no time may be minutes behind the writes.
-    let until = window.until.map_or_else(|| "last upload".to_owned(), ago);
+    let mut until = window.until.map_or_else(|| "last upload".to_owned(), ago);
+    if window.may_end_later {
+        until += " or later";
+    }
+
     match (window.state, window.from) {
         (WindowState::Open, Some(from)) => format!("{} to {until}", ago(from)),
         (WindowState::Open, None) => format!("until {until}"),

@@ -10,7 +10,7 @@ use kube::Client;
 use kube::api::PostParams;
 
 use super::{Denial, ExemptArgs, Lifted};
-use crate::api::policy::GROUP;
+use crate::api::policy::{GROUP, permit};
 use crate::base::object::Object;
 use crate::chaos::{self, ReferencedObjects};
 use crate::cli::inputs::lookup::with_timeout;
@@ -19,6 +19,7 @@ use crate::cli::terminal::Outcome;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::cli::terminal::yaml_text::{UniqueNames, comment};
 use crate::cluster::k8s::dynamic::DynamicClient;
+use crate::guard::policy::Reason;
 
 const FROM_WEBHOOK: &str = "note: you may not read the cluster, so this is drafted from the webhook's denial, and was not tried. Give it to a user who may create Exemptions";
 const NO_TARGETS: &str = "The denial names no target, so this admits the object whatever pods it selects, in any namespace.";
@@ -107,7 +108,7 @@ async fn violations(
         let (label, message) = cause.message.strip_prefix("policy ")?.split_once(": ")?;
         Some(Lifted {
             policy: label.split_once(", ")?.0.to_owned(),
-            permits: vec![cause.reason.clone()],
+            permits: vec![permit_for(&cause.reason, message)],
             message: format!("{}: {message}", cause.reason),
         })
     });
@@ -116,6 +117,18 @@ async fn violations(
         Some(_) | None => {
             bail!("no Exemption can admit {}: {}", object.reference(), status.message)
         }
+    }
+}
+
+/// Returns the permit that lifts a violation. One for a blackout has its name, so that it lifts no other.
+fn permit_for(reason: &str, message: &str) -> String {
+    match message.split_once(" blackout ") {
+        Some((_, rest)) if reason == Reason::Blackout.name() => {
+            let ends = [" (scheduled backup of ", ", which ends at "];
+            let name = ends.iter().fold(rest, |name, end| name.split(end).next().unwrap_or(name));
+            permit::of_blackout(name.strip_suffix(" starts").unwrap_or(name))
+        }
+        Some(_) | None => reason.to_owned(),
     }
 }
 
@@ -132,7 +145,19 @@ fn named_targets(denial: &str) -> BTreeSet<String> {
 
 #[cfg(test)]
 mod tests {
-    use super::named_targets;
+    use super::{named_targets, permit_for};
+
+    #[test]
+    fn permit_for_a_blackout_has_its_name() {
+        for message in [
+            "Sat 2026-11-21 12:00 UTC is in blackout year end, which ends at Sun 2026-11-22 00:00 UTC",
+            "Sat 2026-11-21 12:00 UTC is in blackout year end",
+            "the experiment may still be running at Sat 2026-11-21 12:00 UTC, when blackout year end starts (scheduled backup of Cluster shop/orders)",
+        ] {
+            assert_eq!(permit_for("Blackout", message), "blackout year end", "{message}");
+        }
+        assert_eq!(permit_for("QuorumLost", "2 of 3 can be down"), "QuorumLost");
+    }
 
     #[test]
     fn targets_are_what_can_be_hit_and_not_the_object_or_a_budget() {

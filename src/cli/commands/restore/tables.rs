@@ -186,8 +186,8 @@ impl Restorer<'_, '_> {
             self.rows(primary, database, catalog::CATALOG),
             self.rows::<String>(primary, database, catalog::PUBLICATIONS),
         )?;
-        let wanted = tables::find(&self.args.table, &all)
-            .map_err(|cause| anyhow!("{cause} in its database {copy_database}"))?;
+        let wanted =
+            tables::find(&self.args.table, &all, copy_database).map_err(|cause| anyhow!(cause))?;
         let tables = self.rows(copy, copy_database, &catalog::details(&wanted)).await?;
         let plan = postgres::plan(&postgres::Facts {
             tables,
@@ -242,8 +242,8 @@ impl Restorer<'_, '_> {
         let system = copy.system_database();
         let mut all = self.rows::<Table>(copy, system, mysql::TABLES).await?;
         all.retain(|table| table.schema == database);
-        let wanted = tables::find(&self.args.table, &all)
-            .map_err(|cause| anyhow!("{cause} in its database {database}"))?;
+        let wanted =
+            tables::find(&self.args.table, &all, database).map_err(|cause| anyhow!(cause))?;
 
         let mut details = Vec::new();
         for table in wanted {

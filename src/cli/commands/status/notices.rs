@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use jiff::Timestamp;
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 use super::chaos::read_cluster;
 use crate::api::policy::EXEMPTION;
@@ -39,8 +39,12 @@ pub(super) struct Notices {
     deletions_by_server: Vec<String>,
     webhooks_lifted: bool,
     /// The running workloads that can harm a database, and are not labelled as chaos.
-    #[serde(skip)]
+    #[serde(serialize_with = "as_names", skip_serializing_if = "Vec::is_empty")]
     unlabelled: Vec<ObjectRef>,
+}
+
+fn as_names<S: Serializer>(workloads: &[ObjectRef], serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_seq(workloads.iter().map(ToString::to_string))
 }
 
 impl Notices {

@@ -1,6 +1,7 @@
 //! Predicts whether a namespace admits the replacement of a pod: its quotas, LimitRanges, Pod Security level, and the
 //! priority classes of the cluster. A running pod stays, whatever has changed there.
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -32,6 +33,25 @@ fn quantity(value: &Value) -> Option<f64> {
 
 fn containers(template: &Value) -> &[Value] {
     list(template, "/spec/containers")
+}
+
+impl Inventory {
+    /// Returns the inventory as it is once the Pod Security level in the manifest of a Namespace applies.
+    pub(crate) fn with_pod_security_of(&self, manifest: &Object) -> Cow<'_, Self> {
+        let name = manifest.reference().name.as_str();
+        let Some(level) = manifest.label(pod_security::ENFORCE) else {
+            return Cow::Borrowed(self);
+        };
+
+        let mut inventory = self.clone();
+        let namespaces = Arc::make_mut(&mut Arc::make_mut(&mut inventory.resources).namespaces);
+        if let Some(namespace) = namespaces.get_mut(name) {
+            Arc::make_mut(namespace)
+                .labels
+                .insert(pod_security::ENFORCE.to_owned(), level.to_owned());
+        }
+        Cow::Owned(inventory)
+    }
 }
 
 impl PodAdmission {

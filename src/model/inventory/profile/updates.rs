@@ -77,6 +77,8 @@ pub(crate) struct UpdateTable {
     pub(crate) deletion: Option<String>,
     pub(crate) scales_down_safely: bool,
     pub(crate) rules: Vec<UpdateRule>,
+    /// The fields that say where backups go, and with which key.
+    pub(crate) stores: Vec<FieldPattern>,
     meanings: Vec<(FieldPattern, Meaning)>,
     shapes: Vec<(FieldPattern, Shape)>,
 }
@@ -154,6 +156,7 @@ impl UpdateTable {
             deletion: field.get("deletion").string()?.map(str::to_owned),
             scales_down_safely: field.get("scalesDownSafely").boolean()?.unwrap_or_default(),
             rules: rules.iter().map(UpdateRule::read).collect::<Result<_, _>>()?,
+            stores: patterns(&field.get("stores"))?,
             ..Self::default()
         };
 
@@ -280,7 +283,7 @@ mod tests {
     fn embedded_tables_are_valid_and_have_only_known_keys() {
         let of_operators = first_document(operators::UPDATE_TABLES);
         let tables = SHARED.as_object().unwrap().values().chain(of_operators.as_array().unwrap());
-        let mut known = vec!["kind", "database", "deletion", "rules"];
+        let mut known = vec!["kind", "database", "deletion", "stores", "rules"];
         known.extend(MEANINGS.map(|(key, _)| key));
         known.extend(SHAPES.map(|(key, _)| key));
 

@@ -151,7 +151,11 @@ async fn load_of_postgres_that_fails_changes_nothing_and_offers_the_bare_rows() 
     stage.in_original("shop", "DROP TABLE orders, events; DELETE FROM customers WHERE id = 1");
     let before = stage.contents();
 
-    assert_output(&stage.bring_back(&["odrers"]), 1, &["has no table \"odrers\"", "orders"]);
+    assert_output(
+        &stage.bring_back(&["odrers"]),
+        1,
+        &["has no table \"odrers\" in its database ", "`orders`?\n"],
+    );
     assert_output(
         &stage.restore(&["--table=orders", "--dry-run"]),
         0,

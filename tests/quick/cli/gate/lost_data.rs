@@ -21,17 +21,22 @@ fn pod_with_claim(claim: &str, container: &Value) -> Value {
     json!({"containers": [container], "volumes": [volume]})
 }
 
+fn mysql(image: &str) -> Value {
+    let labels = json!({"app": "mysql"});
+    let server =
+        json!({"image": image, "volumeMounts": [{"name": "own", "mountPath": "/var/lib/mysql"}]});
+    let template = json!({"metadata": {"labels": labels}, "spec": pod_with_claim("data", &server)});
+    let spec = json!({"spec": {"selector": {"matchLabels": labels}, "template": template}});
+    in_shop("apps/v1", "StatefulSet", "mysql", &spec)
+}
+
 /// Returns a repository with a MySQL whose data is on the claim `data`.
 fn with_mysql() -> Repository {
-    let labels = json!({"app": "mysql"});
-    let mount = json!({"volumeMounts": [{"name": "own", "mountPath": "/var/lib/mysql"}]});
-    let template = json!({"metadata": {"labels": labels}, "spec": pod_with_claim("data", &mount)});
-    let server = json!({"spec": {"selector": {"matchLabels": labels}, "template": template}});
-    let service = json!({"spec": {"selector": labels, "ports": [{"port": 3306}]}});
+    let service = json!({"spec": {"selector": {"app": "mysql"}, "ports": [{"port": 3306}]}});
 
     let repository = repository();
     repository
-        .write("apps/mysql.yaml", &in_shop("apps/v1", "StatefulSet", "mysql", &server))
+        .write("apps/mysql.yaml", &mysql("mysql:8.0.39"))
         .write("apps/service.yaml", &in_shop("v1", "Service", "mysql", &service))
         .write("apps/data.yaml", &claim("data", "gp2", "10Gi"));
     repository
@@ -46,6 +51,21 @@ fn change_that_a_forced_sync_applies_by_recreating_the_claim_fails() {
     assert_output(&with("gp3", "10Gi"), 1, &["rejects this change of spec.storageClassName"]);
     assert_output(&with("gp2", "5Gi"), 1, &["rejects this change of spec.resources"]);
     assert_output(&with("gp2", "20Gi"), 0, &["such as a typo"]);
+}
+
+#[test]
+fn restart_is_judged_by_the_pod_security_level_of_the_same_commit() {
+    let namespace = |level: &str| {
+        json!({"apiVersion": "v1", "kind": "Namespace",
+        "metadata": {"name": "shop", "labels": {"pod-security.kubernetes.io/enforce": level}}})
+    };
+    let repository = with_mysql();
+    repository.write("apps/namespace.yaml", &namespace("baseline")).commit();
+
+    repository.write("apps/mysql.yaml", &mysql("mysql:8.0.40"));
+    assert_lacks(&gate(&repository), "Pod Security");
+    let output = gate(repository.write("apps/namespace.yaml", &namespace("restricted")));
+    assert_output(&output, 0, &["Pod Security level restricted"]);
 }
 
 fn dump_of(databases: &str) -> Value {

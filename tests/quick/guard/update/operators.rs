@@ -62,11 +62,68 @@ fn ordinary_updates_of_a_resource_are_silent() {
         json!({"postgresql": {"parameters": {"max_connections": "200"}}}),
         json!({"postgresql": {"synchronous": {"method": "any", "number": 1}}}),
         json!({"resources": {"requests": {"cpu": "500m"}}}),
-        plugin("bucket", Some("orders-v2"))["spec"].clone(),
-        plugin("not-created-yet", None)["spec"].clone(),
     ] {
         assert_silent(&update(&spec));
     }
+}
+
+const MOVED: &str = "so backups may go to another place or fail";
+
+#[test]
+fn another_place_for_the_backups_gets_a_warning_by_whichever_object_names_it() {
+    for change in [plugin("bucket", Some("orders-v2")), plugin("not-created-yet", None)] {
+        assert_warned(&update(&change["spec"]), MOVED);
+    }
+
+    let of_store = |spec: Value| cnpg().update("ObjectStore", "bucket", &json!({"spec": spec}));
+    assert_warned(&of_store(json!({"configuration": {"destinationPath": "s3://other"}})), MOVED);
+    assert_silent(&of_store(json!({"configuration": {"wal": {"compression": "gzip"}}})));
+}
+
+#[test]
+fn another_bucket_or_secret_gets_a_warning_for_each_operator() {
+    let repository = |bucket: &str| json!({"name": "repo1", "s3": {"bucket": bucket}});
+    let of_pgbackrest =
+        |bucket: &str| json!({"backups": {"pgbackrest": {"repos": [repository(bucket)]}}});
+    let of_secret = |name: &str| json!({"backups": {"pgbackrest": {"configuration": [{"secret": {"name": name}}]}}});
+    let of_percona =
+        |bucket: &str| json!({"backup": {"storages": {"main": {"s3": {"bucket": bucket}}}}});
+    let of_spilo = |bucket: &str| json!({"env": [{"name": "WAL_S3_BUCKET", "value": bucket}]});
+    let of_oracle = |bucket: &str| json!({"backupProfiles": [{"name": "main", "dumpInstance": {"storage": {"s3": {"bucketName": bucket}}}}]});
+
+    let cases = [
+        ("crunchy", &of_pgbackrest as &dyn Fn(&str) -> Value),
+        ("crunchy", &of_secret),
+        ("percona-postgresql", &of_pgbackrest),
+        ("percona-xtradb", &of_percona),
+        ("percona-mysql", &of_percona),
+        ("percona-mongodb", &of_percona),
+        ("zalando", &of_spilo),
+        ("innodbcluster", &of_oracle),
+    ];
+    for (operator, spec) in cases {
+        let [old, new] =
+            ["one", "other"].map(|name| merged(example(operator), &json!({"spec": spec(name)})));
+        let view = declared(std::slice::from_ref(&old));
+        assert_warned(&judge(&view, &request("UPDATE", &old, &new)), MOVED);
+    }
+}
+
+#[test]
+fn advice_for_crunchy_names_the_steps_of_its_operator() {
+    let of_repositories = |repos: Value| json!({"backups": {"pgbackrest": {"repos": repos}}});
+    let first = json!({"name": "repo1", "s3": {"bucket": "one"}});
+    let old = merged(example("crunchy"), &json!({"spec": of_repositories(json!([first]))}));
+    let view = declared(std::slice::from_ref(&old));
+    let with = |spec: Value| {
+        judge(&view, &request("UPDATE", &old, &merged(old.clone(), &json!({"spec": spec}))))
+    };
+
+    assert_denied(&with(json!({"postgresVersion": 99})), "upgrade with a PGUpgrade");
+    assert_warned(&with(json!({"backups": null})), "authorizeBackupRemoval");
+    assert_silent(&with(of_repositories(
+        json!([first, {"name": "repo2", "s3": {"bucket": "two"}}]),
+    )));
 }
 
 #[test]
