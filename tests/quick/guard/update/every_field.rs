@@ -50,7 +50,9 @@ fn schemas() -> Vec<(String, Value)> {
     let mut schemas = Vec::new();
     for project in entries(&upstream::require()) {
         let name = project.file_name().unwrap().to_str().unwrap();
-        if !name.ends_with("-operator") && name != "cloudnative-pg" {
+        if !name.ends_with("-operator")
+            && !["cloudnative-pg", "plugin-barman-cloud"].contains(&name)
+        {
             continue;
         }
 
