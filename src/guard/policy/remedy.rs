@@ -210,10 +210,16 @@ impl<'a> LargestFault<'a> {
         size: u32,
     ) -> Remedy {
         let listed = context.list_size(self.index, target);
+        let field = amount_field(target, &self.fault.field);
+
+        // A script that draws its pods by itself cannot be read, so it would only become suspect.
+        let is_script =
+            field.rsplit('.').next().is_some_and(|last| last.starts_with("containers["));
+        let how = if is_script { ", by name" } else { "" };
         let fewer = |draws| Remedy {
-            field: amount_field(target, &self.fault.field),
+            field: field.clone(),
             advice: mode_advice(target.mode, draws, listed, context.case.experiment.tool)
-                .unwrap_or_else(|| format!("target at most {draws} of {size} pods"))
+                .unwrap_or_else(|| format!("target at most {draws} of {size} pods{how}"))
                 .into(),
         };
         if let Some(draws) = self.pods_per_draw(permitted) {
