@@ -4,7 +4,8 @@ use jiff::Timestamp;
 
 use super::reason::{Ending, NO_BACKUP, POINT_IN_TIME_NOT_REACHED};
 use super::target::{Target, first_second_after};
-use crate::model::assessment::{Assessment, Base};
+use crate::model::assessment::{Assessment, Base, Flaw};
+use crate::operators::DatabaseOperator;
 
 /// Why a restore does not start.
 #[derive(Debug, Clone, PartialEq)]
@@ -46,10 +47,21 @@ pub(crate) fn choose<'d>(
         Target::Backup(name) => {
             let named = bases.into_iter().find(|base| base.object == Some(name));
             match named.and_then(|base| base.obstacle) {
-                Some(flaw) => Err(Ending::new(NO_BACKUP, flaw.to_string()).into()),
+                Some(flaw) => Err(Ending::new(NO_BACKUP, describe(flaw, database)).into()),
                 None => Ok(named),
             }
         }
+    }
+}
+
+/// Says why a backup cannot be restored, and how to do that by hand if only its version is in the way.
+fn describe(flaw: Flaw<'_>, database: Assessment<'_>) -> String {
+    match DatabaseOperator::of_database(database.group) {
+        Some(operator) if flaw.is_of_old_version() => format!(
+            "{flaw}, and firebreak restores only with the present image. To go back, {}, and give it the old image and the ID of that backup",
+            operator.data.restored_with
+        ),
+        Some(_) | None => flaw.to_string(),
     }
 }
 
@@ -68,7 +80,7 @@ fn for_latest<'d>(
         return Err(Refusal::new(NO_BACKUP, cause, Target::Backup(earlier.to_owned())));
     }
     let detail = match bases.iter().find_map(|base| base.obstacle) {
-        Some(flaw) => flaw.to_string(),
+        Some(flaw) => describe(flaw, database),
         None if database.has_nothing_to_restore() => "none has completed".to_owned(),
         None => return Ok(None),
     };
@@ -101,7 +113,11 @@ fn for_time<'d>(
             let message = format!("{} has no backup: {cause}", database.group.name);
             return Err(Ending::new(NO_BACKUP, message).into());
         }
-        Err(cause) => return Err(Refusal::new(NO_BACKUP, cause, Target::Latest)),
+        Err(cause) => {
+            // The latest state is the nearest only if that can be restored.
+            for_latest(database, bases)?;
+            return Err(Refusal::new(NO_BACKUP, cause, Target::Latest));
+        }
     };
     if let Some(from) = reach.from.filter(|from| time < first_second_after(*from)) {
         let of_earlier_archive = usable().rfind(|base| base.is_in_earlier_archive);

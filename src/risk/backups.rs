@@ -176,7 +176,15 @@ fn fix(subject: &Subject<'_>, database: Assessment<'_>, problem: &Problem<'_>) -
             Plan::StoreOnly => REPAIR_SCHEDULE.into(),
             Plan::Missing | Plan::PossibleDump | Plan::Unseen => configure,
         },
-        Problem::NoBackup(NoBackup::Unusable(_)) => "take a new backup".into(),
+        Problem::NoBackup(NoBackup::Unusable(_)) => {
+            let operator = DatabaseOperator::of_database(subject.group);
+            match operator.and_then(|operator| operator.backup.as_ref()?.from_primary) {
+                Some((field, value)) => {
+                    format!("take a new backup, with `{field}: {value}`").into()
+                }
+                None => "take a new backup".into(),
+            }
+        }
         Problem::NoBackup(NoBackup::Unknown(_)) if subject.inventory.list_errors().is_empty() => {
             if let Plan::Ineffective(cause) = database.plan() {
                 format!("correct or resume its schedule: {cause}").into()

@@ -137,9 +137,12 @@ impl<'a> Case<'a> {
             }
             // The gate shows a new confirmation by itself.
             Weight::Surprise(_) if is_confirmed && self.author != Author::Sender => {}
-            Weight::Surprise(_) if is_confirmed => {
-                weighed.warning =
-                    is_reported.then(|| advice!["as confirmed, ", self.sentence(harm)]);
+            Weight::Surprise(code) if is_confirmed => {
+                let mut warning = advice!["as confirmed, ", self.sentence(harm)];
+                if code == Reason::MajorVersionChanged {
+                    warning = warning.and("take a backup once it runs, because the earlier ones are of the old version");
+                }
+                weighed.warning = is_reported.then_some(warning);
             }
             Weight::Doubt(code) | Weight::Surprise(code) => {
                 weighed.violations = self.violations_of_harm(harm, code, &rules);

@@ -47,6 +47,7 @@ enum Cause<'a> {
     Bucket(BucketHazard<'a>),
     ArchiveFails(&'a str),
     ArchiveUnknown,
+    AwaitsLog(Timestamp),
     InFuture,
     InVolume,
 }
@@ -76,7 +77,8 @@ impl<'a> Flaw<'a> {
             .or(damage.map(Cause::FailedDrill))
             .or(point.lack.as_ref().map(Cause::Lacks))
             .or(archive)
-            .or(age_of(point.time, now).is_none().then_some(Cause::InFuture))?;
+            .or(age_of(point.time, now).is_none().then_some(Cause::InFuture))
+            .or(point.log_archived_by.filter(|time| now < *time).map(Cause::AwaitsLog))?;
         Some(Self { point, cause })
     }
 
@@ -84,7 +86,10 @@ impl<'a> Flaw<'a> {
     pub(super) fn is_doubt(self) -> bool {
         matches!(
             self.cause,
-            Cause::Lacks(Lack::Confirmation(_)) | Cause::ArchiveUnknown | Cause::InFuture
+            Cause::Lacks(Lack::Confirmation(_))
+                | Cause::ArchiveUnknown
+                | Cause::AwaitsLog(_)
+                | Cause::InFuture
         )
     }
 
@@ -100,6 +105,7 @@ impl<'a> Flaw<'a> {
             | Cause::Bucket(_)
             | Cause::ArchiveFails(_)
             | Cause::ArchiveUnknown
+            | Cause::AwaitsLog(_)
             | Cause::InFuture
             | Cause::InVolume => false,
         }
@@ -107,6 +113,10 @@ impl<'a> Flaw<'a> {
 
     pub fn is_of_archive(self) -> bool {
         matches!(self.cause, Cause::ArchiveFails(_) | Cause::Lacks(Lack::OwnArchive(_)))
+    }
+
+    pub(crate) fn is_of_old_version(self) -> bool {
+        matches!(self.cause, Cause::OldVersion { .. })
     }
 
     pub(super) fn is_of_drill(self) -> bool {
@@ -142,6 +152,7 @@ impl<'a> Flaw<'a> {
             | Cause::Expired(_)
             | Cause::OldVersion { .. }
             | Cause::ArchiveUnknown
+            | Cause::AwaitsLog(_)
             | Cause::InFuture => return None,
         })
     }
@@ -190,6 +201,10 @@ impl fmt::Display for Flaw<'_> {
             Cause::ArchiveUnknown => {
                 f.write_str("the WAL that the backup needs is not known to be archived")
             }
+            Cause::AwaitsLog(archived) => write!(
+                f,
+                "{name} came from a standby, and needs WAL that may not be archived before {archived}; one with `target: primary` counts at once"
+            ),
             Cause::InVolume => {
                 write!(f, "{name} is a snapshot inside its volume, and goes with that")
             }
@@ -214,7 +229,8 @@ impl Database {
     pub(crate) fn last_backup_time(&self) -> Option<Timestamp> {
         let facts = &self.backup_facts;
         let drills = facts.drills.passed.iter().map(|drill| drill.restored_at);
-        let then = drills.chain(facts.points.first().map(|point| point.time)).max()?;
+        let newest = facts.points.first().map(|point| point.log_archived_by.unwrap_or(point.time));
+        let then = drills.chain(newest).max()?;
 
         let backup = latest(facts, then, |point| Flaw::of(point, facts, then)).ok()?;
         Some(backup.point.time)

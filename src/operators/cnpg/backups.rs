@@ -4,7 +4,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::archive::{Archive, Store, other_writer};
-use super::first_backup::may_precede_archive;
+use super::first_backup::{is_from_standby, may_precede_archive, was_restored_since};
 use super::resources::{Backup, ClusterSpec, ClusterStatus, ObjectStore, RecoveryWindow};
 use crate::base::address::without_credentials;
 use crate::base::object::Object;
@@ -33,6 +33,9 @@ pub(super) const ARCHIVE_FAILS: &str = "WAL archiving is failing";
 
 /// Difference between the times that a Backup and its Cluster report for the same backup.
 const STATUS_TOLERANCE: SignedDuration = SignedDuration::from_secs(1);
+
+/// The operator's default for the time after which the primary archives a segment that is not full.
+const ARCHIVE_TIMEOUT: SignedDuration = SignedDuration::from_mins(5);
 
 /// A Cluster, read once.
 pub(super) struct Cluster<'e> {
@@ -132,6 +135,11 @@ fn add_backup<'e>(
         point.source = snapshot_source(evidence, object);
     } else if evidence.resource.is_some() {
         point.log_use = LogUse::Required;
+        // A standby cannot have the primary end the last segment that the backup needs.
+        if is_from_standby(&backup, cluster) && !was_restored_since(evidence, point.time) {
+            point.log_archived_by = point.time.checked_add(ARCHIVE_TIMEOUT).ok();
+        }
+
         match store_of(evidence, cluster, &backup) {
             Ok(store) => point.store = store,
             Err(lack) => {

@@ -56,7 +56,7 @@ fn first_segment<'b>(backup: &Backup<'b>) -> Option<&'b str> {
     backup.begin_wal.get(8..)
 }
 
-fn is_from_standby(backup: &Backup<'_>, cluster: &Cluster<'_>) -> bool {
+pub(super) fn is_from_standby(backup: &Backup<'_>, cluster: &Cluster<'_>) -> bool {
     let Cluster { spec, status, .. } = cluster;
     let target = if backup.target.is_empty() { spec.backup_target } else { backup.target };
     let was_primary =
@@ -65,7 +65,7 @@ fn is_from_standby(backup: &Backup<'_>, cluster: &Cluster<'_>) -> bool {
     target != "primary" && spec.instances > 1 && !backup.member.is_empty() && !was_primary
 }
 
-fn was_restored_since(evidence: &Evidence<'_>, finished: Timestamp) -> bool {
+pub(super) fn was_restored_since(evidence: &Evidence<'_>, finished: Timestamp) -> bool {
     let uid = evidence.resource.and_then(Object::uid).unwrap_or_default();
     let tests =
         evidence.world.with_field(RESTORE_TEST, evidence.namespace, "/spec/database/uid", uid);

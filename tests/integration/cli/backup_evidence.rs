@@ -114,6 +114,27 @@ fn backup_on_which_a_drill_failed_counts_only_once_there_is_a_newer_one_or_a_pas
 }
 
 #[test]
+fn backup_from_a_standby_counts_once_the_primary_has_archived_its_last_segment() {
+    let ended_at = |time: &str| {
+        let status = json!({"instanceID": {"podName": "orders-2"}, "stoppedAt": format!("2026-11-24T{time}Z")});
+        Case::read("two-databases-one-archive/recreated")
+            .with(
+                "Cluster",
+                &json!({"metadata": {"generation": 1, "uid": "c-1"}, "spec": {"instances": 2}}),
+            )
+            .with("Backup", &json!({"status": status}))
+    };
+
+    ended_at("09:55:00").is_ok();
+    let recent = ended_at("09:56:00");
+    recent.is_unknown("may not be archived before 2026-11-24T10:01:00Z");
+    recent.with("Backup", &json!({"spec": {"target": "primary"}})).is_ok();
+    recent
+        .and(restore_test(&json!({"restoredAt": "2026-11-24T09:59:00Z", "run": "drill"})))
+        .is_ok();
+}
+
+#[test]
 fn first_backup_from_a_standby_counts_only_if_its_wal_is_known_to_be_archived() {
     let start = |segment: u8| json!({"status": {"beginWal": format!("00000001{segment:016X}")}});
     let late = Case::read("two-databases-one-archive/recreated")

@@ -92,6 +92,20 @@ async fn failed_drill_is_a_warning_and_no_refusal() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn after_a_major_upgrade_no_restore_is_suggested_that_would_be_refused() {
+    let is_of_new_version = |object: &Value| object["status"]["majorVersion"] == 17;
+    let cluster = start(cnpg().into_iter().filter(|object| !is_of_new_version(object))).await;
+
+    for (options, code) in
+        [("", 0), (" --to=2026-11-15T00:00Z --dry-run", 1), (" --backup=old --dry-run", 1)]
+    {
+        let output = cluster.run_line(&format!("restore shop/db{options}"));
+        assert_output(&output, code, &["before the major upgrade", "give it the old image"]);
+        assert!(!output.describe().contains("--to latest"), "{}", output.describe());
+    }
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn time_that_the_backups_lack_is_refused_with_the_nearest_one() {
     let cluster = start(cnpg()).await;
     assert_output(

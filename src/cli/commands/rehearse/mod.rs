@@ -98,6 +98,15 @@ impl RehearseArgs {
         }
 
         session.say(&planned.describe())?;
+        // A change that was made just before, such as a new extension, can decide the outcome.
+        if let Some(note) =
+            restorer.check_archive(&planned.original, &mut planned.plan.clone()).await?
+        {
+            session.say(&note)?;
+            planned.limits.push(
+                "It has only what the original had archived when the rehearsal began.".to_owned(),
+            );
+        }
         if !self.yes {
             session.ask()?;
         }

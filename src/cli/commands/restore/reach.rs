@@ -110,6 +110,9 @@ impl Restorer<'_, '_> {
                 lines.extend(gap.map(|cause| format!("The latest times may be missing: {cause}.")));
                 example
             }
+            Err(_) if let Some(Refusal { ending, nearest: None }) = refusal => {
+                return format!("{group} cannot be restored: {}.", ending.message);
+            }
             Err(cause) => {
                 lines.push(format!("{group} cannot be restored to a time: {cause}."));
                 Target::Latest.options()
@@ -160,7 +163,7 @@ impl Restorer<'_, '_> {
 
     /// Asks the primary how far the archive reaches, and stops if the target is beyond that. Returns what the plan has to
     /// say about it.
-    pub(super) async fn check_archive(
+    pub(in crate::cli::commands) async fn check_archive(
         &self,
         original: &Original<'_>,
         plan: &mut Plan,

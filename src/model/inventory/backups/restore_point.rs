@@ -32,6 +32,8 @@ pub struct RestorePoint {
     pub(crate) major_version: Option<u32>,
     pub(crate) key: Option<EncryptionKey>,
     pub(crate) log_use: LogUse,
+    /// The time by which the log that it needs is archived, if its tool does not wait for that.
+    pub(crate) log_archived_by: Option<Timestamp>,
     pub(crate) lack: Option<Lack>,
 }
 
@@ -119,6 +121,7 @@ impl RestorePoint {
             expires: None,
             major_version: None,
             key: None,
+            log_archived_by: None,
             lack: None,
         }
     }
