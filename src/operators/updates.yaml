@@ -226,7 +226,7 @@
   claims: [spec.datadirVolumeClaimTemplate]
   stores:
     - spec.backupProfiles.*.dumpInstance|snapshot.storage
-    - spec.backupSchedules.*.backupProfile.dumpInstance|snapshot.storage
+    - spec.backupSchedules.*.backupProfile.dumpInstance.storage
     - spec.backupSchedules.*.backupProfileName
   harmless: [spec.podAnnotations|podLabels|imagePullPolicy|initDB]
   settings:

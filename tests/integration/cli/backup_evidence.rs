@@ -116,13 +116,16 @@ fn backup_on_which_a_drill_failed_counts_only_once_there_is_a_newer_one_or_a_pas
 #[test]
 fn backup_from_a_standby_counts_once_the_primary_has_archived_its_last_segment() {
     let ended_at = |time: &str| {
-        let status = json!({"instanceID": {"podName": "orders-2"}, "stoppedAt": format!("2026-11-24T{time}Z")});
+        let time = format!("2026-11-24T{time}Z");
+        let cluster =
+            json!({"metadata": {"generation": 1, "uid": "c-1"}, "spec": {"instances": 2}});
+        let window = json!({"orders": {"lastSuccessfulBackupTime": time}});
+        let backup = json!({"instanceID": {"podName": "orders-2"}, "stoppedAt": time});
+
         Case::read("two-databases-one-archive/recreated")
-            .with(
-                "Cluster",
-                &json!({"metadata": {"generation": 1, "uid": "c-1"}, "spec": {"instances": 2}}),
-            )
-            .with("Backup", &json!({"status": status}))
+            .with("Cluster", &cluster)
+            .with("ObjectStore", &json!({"status": {"serverRecoveryWindow": window}}))
+            .with("Backup", &json!({"status": backup}))
     };
 
     ended_at("09:55:00").is_ok();

@@ -11,7 +11,7 @@ use super::Restorer;
 use super::original::Original;
 use super::server::Server;
 use super::target::{describe, show_time};
-use crate::base::advice::{advice, command};
+use crate::base::advice::{Command, advice, command};
 use crate::cli::inputs::session::Stop;
 use crate::cli::terminal::sanitize::print_diagnostic;
 use crate::model::assessment::Reach;
@@ -41,6 +41,17 @@ fn reach_of(original: &Original<'_>) -> Result<Reach, String> {
         return Err("a dump has only the data of its own time".to_owned());
     }
     original.database.reach()
+}
+
+/// Returns the options for a target that is within reach.
+fn example_target(from: Option<Timestamp>, until: Option<Timestamp>, now: Timestamp) -> Command {
+    // PostgreSQL reaches a time only if it has archived a later commit, and a new database may have none.
+    let is_old = from.is_some_and(|from| now.duration_since(from).as_mins() > 20);
+    match until {
+        Some(time) => Target::Time(time).options(),
+        None if is_old => command!("--to {}", "20m ago"),
+        None => Target::Latest.options(),
+    }
 }
 
 fn doubt_from_drill(original: &Original<'_>) -> Option<String> {
@@ -88,13 +99,7 @@ impl Restorer<'_, '_> {
                 nearest.options()
             }
             Ok(Reach { from, earlier, until, gap, .. }) => {
-                // PostgreSQL reaches a time only if it has archived a later commit, and a new database may have none.
-                let is_old = from.is_some_and(|from| self.now.duration_since(from).as_mins() > 20);
-                let example = match until {
-                    Some(time) => Target::Time(time).options(),
-                    None if is_old => command!("--to {}", "20m ago"),
-                    None => Target::Latest.options(),
-                };
+                let example = example_target(from, until, self.now);
                 let from = from
                     .map_or("its first backup, whose time is unknown".to_owned(), |from| {
                         show_time(first_second(from))
