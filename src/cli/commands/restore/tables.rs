@@ -356,7 +356,8 @@ impl Restorer<'_, '_> {
             Ok(None) => return Ok(()),
             Err(error) if error.is::<Stop>() => bail!(Stop(vec![error.to_string(), copy_stays])),
             Err(error) => {
-                bail!(Stop(vec![format!("No table was brought back: {error}."), copy_stays]))
+                let end = if error.to_string().ends_with('?') { "" } else { "." };
+                bail!(Stop(vec![format!("No table was brought back: {error}{end}"), copy_stays]))
             }
         };
 
