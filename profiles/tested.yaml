@@ -15,7 +15,7 @@
     Every step of the operators' scenario. A node upgrade, the fixes of `risks` for size, spread and budgets,
     restore and region drills, denied deletions, updates that stop the writes, the repair of a full volume and of a broken archive, and restores to a time.
   notRun: >-
-    Broken replication without the readiness probe `streaming`. Volume snapshots, CSI volumes, tablespaces, a major upgrade that succeeds, the suite steps
+    Broken replication without the readiness probe `streaming`. Volume snapshots, CSI volumes, tablespaces, the restore of a backup from before a major upgrade, the suite steps
     `restore` and `primary-shutdown`, traffic through the Pooler of a new database, and the backup that `undelete` starts without a schedule. With the plugin, tables and new databases.
 - name: Crunchy Postgres
   operator: Crunchy

@@ -587,7 +587,16 @@ async fn status_report_fields_are_documented() {
     // Also cover the report in which one kind cannot be listed.
     cluster.forbid_list("emergencystops");
     let partial_report = cluster.run(&["status", "--format", "json"]).json();
-    assert_documented(PAGE, "## `status --format json`", &[], &[report, partial_report]);
+
+    let with_job = cluster_with_a_member().await;
+    with_job.add(job_that_deletes("pg-0"));
+    let report_of_job = with_job.run(&["status", "--format", "json"]).json();
+    assert_documented(
+        PAGE,
+        "## `status --format json`",
+        &[],
+        &[report, partial_report, report_of_job],
+    );
 }
 
 #[tokio::test(flavor = "multi_thread")]
@@ -669,19 +678,27 @@ async fn stop_all_fails_if_a_kind_of_chaos_cannot_be_listed() {
     assert_eq!(cluster.stops(), ["stop-all"]);
 }
 
-#[tokio::test(flavor = "multi_thread")]
-async fn stop_all_names_an_unlabelled_job_that_can_delete_a_member() {
+/// Returns a cluster with the primary `team/pg-0`, in which Jobs can run.
+async fn cluster_with_a_member() -> TestCluster {
     let cluster = TestCluster::start().await;
     cluster.serve("batch/v1", "Job");
     cluster.add(namespace("team"));
     let member = json!({"metadata": {"labels": {"application": "patroni", "cluster-name": "pg", "role": "primary"}},
         "spec": {"containers": [{"name": "main", "image": "postgres:16"}], "nodeName": "node"}});
     cluster.add(ready_pod("team/pg-0", &member));
-    let job_that_deletes = |pod: &str| {
-        let container = json!({"name": "main", "image": "kubectl", "command": ["kubectl", "delete", "pod", pod]});
-        let job = json!({"spec": {"template": {"spec": {"containers": [container]}}}});
-        resource("batch/v1", "Job", &format!("team/delete-{pod}"), &job)
-    };
+    cluster
+}
+
+fn job_that_deletes(pod: &str) -> Value {
+    let container =
+        json!({"name": "main", "image": "kubectl", "command": ["kubectl", "delete", "pod", pod]});
+    let job = json!({"spec": {"template": {"spec": {"containers": [container]}}}});
+    resource("batch/v1", "Job", &format!("team/delete-{pod}"), &job)
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn stop_all_names_an_unlabelled_job_that_can_delete_a_member() {
+    let cluster = cluster_with_a_member().await;
     let stop = || cluster.run(&["stop", "--all", "--timeout", "0s"]);
 
     cluster.add(job_that_deletes("web-0"));
