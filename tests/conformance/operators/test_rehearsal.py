@@ -402,7 +402,8 @@ def test_printed_command_discards_the_twin_of_a_killed_rehearsal(stage: Stage, s
             process.kill()
 
         assert leftovers(stage)
-        [discard] = COMMAND.findall(output)
+        assert "It lacks the writes since" in output
+        [discard] = [line for line in COMMAND.findall(output) if "--discard" in line]
         run(*stage.cluster.enter, programs.current(), *discard.split()[1:])
 
 
