@@ -22,6 +22,7 @@ mod part;
 mod standbys;
 mod operated;
 mod stores;
+mod retention;
 mod resource;
 mod successor;
 mod adoption;
@@ -53,6 +54,7 @@ pub(crate) use declared::{
 };
 pub(crate) use harm::Harm;
 pub(crate) use restart::RESTARTED_AT;
+pub(crate) use retention::lowered_retention;
 pub(crate) use version::CONFIRM_VERSION;
 
 /// Returns the ways in which a request leaves databases worse off.

@@ -9,7 +9,7 @@ use super::declared::backups_stopped;
 use super::fields::{Field, Fields};
 use super::harm::Harm;
 use super::part::{Part, are_linked};
-use super::stores;
+use super::{retention, stores};
 use crate::api::backup_defaults::OPT_OUT_ANNOTATION;
 use crate::base::advice::{Advice, advice};
 use crate::base::object::Object;
@@ -178,6 +178,10 @@ pub(super) fn of_setting(
         }
         let harm = harm.or_else(|| stores::harm(change.old?, change.new?));
         harms.extend(harm.map(|harm| harm.to(id)));
+
+        if let (Some(old), Some(new)) = (change.old, change.new) {
+            harms.extend(retention::harm(old, new, inventory).map(|harm| harm.to(id)));
+        }
     }
     harms
 }

@@ -9,7 +9,7 @@ use super::field_harms::Subject;
 use super::fields::Fields;
 use super::harm::Harm;
 use super::restart::{RESTARTED_AT, Restart};
-use super::{clients, operated, stores};
+use super::{clients, operated, retention, stores};
 use crate::base::changes::{Step, resolve};
 use crate::base::object::Object;
 use crate::guard::policy::Reason;
@@ -102,6 +102,7 @@ fn of_update(
     };
     if !harms.iter().any(is_about_backups) {
         harms.extend(stores::harm(old, new));
+        harms.extend(retention::harm(old, new, inventory));
     }
     harms.extend(of_restart(change, &mut fields, restarts_all, operator));
     harms.extend(running.and_then(|affected| clients::of_labels(change, affected)));

@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use super::{Archive, Assessment, Backup, Loss, NoBackup, Placement, age_of};
-use crate::model::inventory::{BackupStore, LogUse, PodId, Quorum, Writer};
+use crate::model::inventory::{BackupStore, LogArchive, LogUse, PodId, Quorum, Writer};
 use crate::operators::DatabaseOperator;
 
 /// A loss, which includes the data volumes in it. Of claims, nodes and zones, the worst one is lost.
@@ -166,23 +166,14 @@ impl<'a> Assessment<'a> {
 
     /// Returns for how long before a deletion the acknowledged writes may be lost, if a backup of this age is left.
     pub(crate) fn writes_at_stake(self, scenario: Scenario, age: Duration) -> Duration {
-        const USUAL_ARCHIVE_TIMEOUT: Duration = Duration::from_mins(5);
         let resource = self.definition().and_then(|definition| definition.resource.as_deref());
-        let setting = |field: &str| resource?.value().pointer(field);
         let operator = DatabaseOperator::of(&self.group.api_group);
         let shutdown = operator.and_then(|operator| operator.settings.smart_shutdown.as_ref());
         let shutdown = shutdown.map_or(Duration::ZERO, |shutdown| shutdown.timeout(resource));
-        let parse = |written: &str| {
-            written.parse().map(Duration::from_secs).ok().or_else(|| {
-                crate::base::calendar::parse_own_duration(&written.replace("min", "m")).ok()
-            })
-        };
-        let timeout = setting("/spec/postgresql/parameters/archive_timeout")
-            .and_then(|value| parse(value.as_str()?));
+
         shutdown.saturating_add(match self.data_gone(scenario, age) {
             DataGone::AtMost(span) => span,
-            DataGone::Unarchived if timeout == Some(Duration::ZERO) => age,
-            DataGone::Unarchived => timeout.unwrap_or(USUAL_ARCHIVE_TIMEOUT),
+            DataGone::Unarchived => LogArchive::timeout(resource).unwrap_or(age),
         })
     }
 

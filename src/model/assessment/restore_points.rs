@@ -201,6 +201,10 @@ impl fmt::Display for Flaw<'_> {
             Cause::ArchiveUnknown => {
                 f.write_str("the WAL that the backup needs is not known to be archived")
             }
+            Cause::AwaitsLog(archived) if archived == Timestamp::MAX => write!(
+                f,
+                "{name} came from a standby, and with an archive_timeout of 0 its last WAL may never be archived; one with `target: primary` counts at once"
+            ),
             Cause::AwaitsLog(archived) => write!(
                 f,
                 "{name} came from a standby, and needs WAL that may not be archived before {archived}; one with `target: primary` counts at once"

@@ -34,9 +34,6 @@ pub(super) const ARCHIVE_FAILS: &str = "WAL archiving is failing";
 /// Difference between the times that a Backup and its Cluster report for the same backup.
 const STATUS_TOLERANCE: SignedDuration = SignedDuration::from_secs(1);
 
-/// The operator's default for the time after which the primary archives a segment that is not full.
-const ARCHIVE_TIMEOUT: SignedDuration = SignedDuration::from_mins(5);
-
 /// A Cluster, read once.
 pub(super) struct Cluster<'e> {
     pub(super) spec: ClusterSpec<'e>,
@@ -137,7 +134,9 @@ fn add_backup<'e>(
         point.log_use = LogUse::Required;
         // A standby cannot have the primary end the last segment that the backup needs.
         if is_from_standby(&backup, cluster) && !was_restored_since(evidence, point.time) {
-            point.log_archived_by = point.time.checked_add(ARCHIVE_TIMEOUT).ok();
+            let timeout = LogArchive::timeout(evidence.resource);
+            let archived = timeout.and_then(|timeout| point.time.checked_add(timeout).ok());
+            point.log_archived_by = Some(archived.unwrap_or(Timestamp::MAX));
         }
 
         match store_of(evidence, cluster, &backup) {

@@ -135,6 +135,25 @@ fn backup_from_a_standby_counts_once_the_primary_has_archived_its_last_segment()
     recent
         .and(restore_test(&json!({"restoredAt": "2026-11-24T09:59:00Z", "run": "drill"})))
         .is_ok();
+
+    let with_timeout = |timeout: &str| {
+        let parameters = json!({"archive_timeout": timeout});
+        recent.with("Cluster", &json!({"spec": {"postgresql": {"parameters": parameters}}}))
+    };
+    with_timeout("60").is_ok();
+    with_timeout("30min").is_unknown("may not be archived before 2026-11-24T10:26:00Z");
+    with_timeout("0").is_unknown("with an archive_timeout of 0");
+
+    // Two that still wait do not hide an older one.
+    let another = |name: &str, time: &str| {
+        let mut backup = ended_at(time).world.objects.pop().unwrap();
+        backup["metadata"]["name"] = name.into();
+        backup
+    };
+    ended_at("02:00:00")
+        .and(another("second", "09:57:00"))
+        .and(another("third", "09:58:00"))
+        .is_ok();
 }
 
 #[test]

@@ -2,9 +2,12 @@
 //! conclusions from it.
 
 use std::cmp::Reverse;
+use std::time::Duration;
 
 use jiff::Timestamp;
 
+use crate::base::calendar::parse_own_duration;
+use crate::base::object::Object;
 use crate::model::inventory::{BackupStore, Drills, RestorePoint};
 
 /// Number of restore points that are kept of those that would share their fate. The second stands in
@@ -106,6 +109,27 @@ impl LogArchive {
     pub(crate) fn unknown(reason: &str) -> Self {
         Self::Unknown(reason.to_owned())
     }
+
+    /// Returns the time after which the primary of a resource archives a segment that is not full, or `None` if it
+    /// never does.
+    pub(crate) fn timeout(resource: Option<&Object>) -> Option<Duration> {
+        const USUAL: Duration = Duration::from_mins(5);
+
+        let pointer = "/spec/postgresql/parameters/archive_timeout";
+        let Some(written) =
+            resource.and_then(|resource| resource.value().pointer(pointer)?.as_str())
+        else {
+            return Some(USUAL);
+        };
+
+        let timeout = match written.trim().parse() {
+            Ok(seconds) => Duration::from_secs(seconds),
+            Err(_) => {
+                parse_own_duration(&written.replace(' ', "").replace("min", "m")).unwrap_or(USUAL)
+            }
+        };
+        (!timeout.is_zero()).then_some(timeout)
+    }
 }
 
 impl BackupSchedule {
@@ -135,16 +159,20 @@ impl BackupFacts {
     /// Sorts the restore points, and keeps only the newest of those that would share their fate.
     pub(in crate::model::inventory) fn compact(&mut self) {
         self.points.sort_by_key(|point| Reverse(point.time));
+        let newest = self.points.first().map(|point| point.time);
         let mut kept: Vec<RestorePoint> = Vec::new();
         for point in std::mem::take(&mut self.points) {
             let mut newer = 0;
             let mut expires_last = point.expires.is_some();
+            // Backups that still wait for their log must not hide one that has it.
+            let mut is_newest_with_log = point.log_archived_by <= newest;
             for other in kept.iter_mut().filter(|other| other.shares_fate_with(&point)) {
+                is_newest_with_log &= other.log_archived_by > newest;
                 newer += 1;
                 expires_last &= other.expires.is_some() && other.expires < point.expires;
                 other.store_used_since = other.store_used_since.min(point.store_used_since);
             }
-            if newer < POINTS_PER_FATE || expires_last {
+            if newer < POINTS_PER_FATE || expires_last || is_newest_with_log {
                 kept.push(point);
             } else if let Some(oldest) =
                 kept.iter_mut().rfind(|other| other.shares_fate_with(&point))

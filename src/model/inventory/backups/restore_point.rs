@@ -32,7 +32,8 @@ pub struct RestorePoint {
     pub(crate) major_version: Option<u32>,
     pub(crate) key: Option<EncryptionKey>,
     pub(crate) log_use: LogUse,
-    /// The time by which the log that it needs is archived, if its tool does not wait for that.
+    /// The time by which the log that it needs is archived, if its tool does not wait for that. It is
+    /// `Timestamp::MAX` if nothing limits that time.
     pub(crate) log_archived_by: Option<Timestamp>,
     pub(crate) lack: Option<Lack>,
 }

@@ -107,8 +107,12 @@ fn traffic() -> Vec<Value> {
         .collect()
 }
 
-/// Sends and records the reviews, each with a unique UID. Returns the number of recordings.
-async fn record_all(world: Vec<Object>, reviews: Vec<Value>, recording: &RecordingConfig) -> usize {
+/// Sends and records the reviews, each with a unique UID. Returns the recordings.
+async fn record_all(
+    world: Vec<Object>,
+    reviews: Vec<Value>,
+    recording: &RecordingConfig,
+) -> Vec<RecordedReview> {
     let view = view(world);
     let mut responses = Vec::new();
     for (number, mut review) in reviews.into_iter().enumerate() {
@@ -119,11 +123,10 @@ async fn record_all(world: Vec<Object>, reviews: Vec<Value>, recording: &Recordi
     for recorded in &recordings {
         let number: usize = recorded.uid["review-".len()..].parse().unwrap();
         assert_eq!(recorded.review["response"], responses[number], "{}", recorded.uid);
-        assert_eq!(recorded.beyond, None, "{}", recorded.uid);
     }
     let judged = responses.iter().filter(|it| it.get("auditAnnotations").is_some());
     assert_eq!(recordings.len(), judged.count(), "every judged review must be recorded");
-    recordings.len()
+    recordings
 }
 
 fn replay(arguments: &[&str]) -> CommandOutput {
@@ -133,19 +136,32 @@ fn replay(arguments: &[&str]) -> CommandOutput {
 
 #[tokio::test]
 async fn replay_reproduces_every_response_exactly() {
-    let worlds = [(example_objects(), example_reviews()), (pxc(), traffic())];
-    for (world, reviews) in worlds {
+    // The traffic has one update of a database that gets a warning, and updates are not replayed.
+    let worlds = [
+        (example_objects(), example_reviews(), None),
+        (pxc(), traffic(), Some("changes spec.backup.pitr.storageName")),
+    ];
+    for (world, reviews, warning_of_update) in worlds {
         let dir = TempDir::with(&[]);
         let recording = recording_in(&dir.path().join("reviews"));
-        let count = record_all(world, reviews, &recording).await;
+        let recordings = record_all(world, reviews, &recording).await;
+        let count = recordings.len();
         assert!(count > 10, "{count}");
-        let full_snapshots =
-            read_recordings(&recording.folder).iter().filter(|it| it.whole).count();
+        let full_snapshots = recordings.iter().filter(|recorded| recorded.whole).count();
         assert!(
             full_snapshots * 10 < count,
             "{full_snapshots} of {count} recordings contain the whole cluster"
         );
-        let expected = format!("{count} recorded: {count} unchanged, 0 changed\n");
+
+        let expected = match warning_of_update {
+            Some(warning) => {
+                let update = recordings.iter().find(|recorded| recorded.beyond.is_some()).unwrap();
+                let warnings = update.review["response"]["warnings"].to_string();
+                assert!(warnings.contains(warning), "{warnings}");
+                format!("{count} recorded: {} unchanged, 0 changed, 1 not replayed\n", count - 1)
+            }
+            None => format!("{count} recorded: {count} unchanged, 0 changed\n"),
+        };
         let output = replay(&[&recording.folder.display().to_string()]);
         assert_output(&output, 0, &[&expected]);
     }
@@ -213,7 +229,9 @@ async fn replay_reproduces_denial_caused_by_stale_policies() {
 async fn recorded_denial_converts_to_passing_test_case() {
     let dir = TempDir::with(&[]);
     let recording = recording_in(&dir.path().join("reviews"));
-    record_all(example_objects(), example_reviews(), &recording).await;
+    for recorded in record_all(example_objects(), example_reviews(), &recording).await {
+        assert_eq!(recorded.beyond, None, "{}", recorded.uid);
+    }
     let recordings = read_recordings(&recording.folder);
     let denied = recordings.iter().filter(|it| it.review["response"]["allowed"] == false);
     let mut cases = 0;

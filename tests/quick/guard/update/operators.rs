@@ -81,6 +81,21 @@ fn another_place_for_the_backups_gets_a_warning_by_whichever_object_names_it() {
 }
 
 #[test]
+fn shorter_retention_gets_a_warning_by_whichever_object_names_it() {
+    let of_store = |days: &str| json!({"spec": {"retentionPolicy": days}});
+    let of_cluster = |days: &str| json!({"spec": {"backup": {"retentionPolicy": days}}});
+
+    for (kind, name, keeping) in [
+        ("ObjectStore", "bucket", &of_store as &dyn Fn(&str) -> Value),
+        ("Cluster", "orders", &of_cluster),
+    ] {
+        let world = cnpg().with(kind, name, &keeping("30d"));
+        assert_warned(&world.update(kind, name, &keeping("3d")), "older backups are deleted");
+        assert_silent(&world.update(kind, name, &keeping("8w")));
+    }
+}
+
+#[test]
 fn another_bucket_or_secret_gets_a_warning_for_each_operator() {
     let repository = |bucket: &str| json!({"name": "repo1", "s3": {"bucket": bucket}});
     let of_pgbackrest =
