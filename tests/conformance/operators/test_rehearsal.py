@@ -387,6 +387,27 @@ def test_twin_that_exceeds_a_quota_is_refused(stage: Stage) -> None:
     assert not TWIN.search(result.stdout)
 
 
+def test_twin_has_the_latest_write_after_the_command_of_the_plan(stage: Stage, tmp_path: Path) -> None:
+    system = stage.system
+    assert isinstance(system, Postgres)
+    shell = Shell(stage.cluster.enter, tmp_path)
+    system.sql(system.primary(), "CREATE TABLE just_written AS SELECT 42")
+
+    plan = attempt(*command(stage, NAME), stdin="no\n").stdout
+    assert "It lacks the writes since" in plan
+    shell.follow(plan, containing="pg_switch_wal")
+
+    with unnoticed(stage):
+        output = attempt(*command(stage, "--yes", "--keep", NAME), timeout=1200).stdout
+        print(output)
+        try:
+            members = system.kubectl("get", "pods", f"--selector={system.selector.split(',')[1]}", "--output=name")
+            member = next(name.removeprefix("pod/") for name in members.split() if TWIN.search(name))
+            assert system.sql(member, "TABLE just_written") == "42"
+        finally:
+            shell.run(next(line for line in COMMAND.findall(output) if "--discard" in line))
+
+
 @pytest.mark.parametrize("step", ["created ", "injecting ", "checking the data"])
 def test_printed_command_discards_the_twin_of_a_killed_rehearsal(stage: Stage, step: str) -> None:
     with unnoticed(stage):
@@ -402,7 +423,6 @@ def test_printed_command_discards_the_twin_of_a_killed_rehearsal(stage: Stage, s
             process.kill()
 
         assert leftovers(stage)
-        assert "It lacks the writes since" in output
         [discard] = [line for line in COMMAND.findall(output) if "--discard" in line]
         run(*stage.cluster.enter, programs.current(), *discard.split()[1:])
 
