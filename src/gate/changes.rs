@@ -29,6 +29,8 @@ impl Change<'_> {
 #[derive(Clone)]
 pub(super) struct Removal {
     pub(super) pruning: Pruning,
+    /// Whether another deployer applies the object from now on.
+    pub(super) is_handed_over: bool,
     /// Names what is removed.
     pub(super) subject: String,
     /// The parts of the cause before and after that name.
@@ -262,7 +264,8 @@ fn removal(old: &Placed, added: &[&Placed], deployers: &Deployers<'_>) -> Remova
 
     let successor = deployers.successor(deployer, Place::of(old));
     let (pruning, outcome) = outcome_of(old, deployer, successor);
-    Removal::new(verb, &detail, pruning, &outcome)
+    let is_handed_over = moved.is_some_and(|new| new.is_applied);
+    Removal { is_handed_over, ..Removal::new(verb, &detail, pruning, &outcome) }
 }
 
 /// Returns what a deployer does with an object that it no longer finds, and the words for that.
@@ -285,6 +288,7 @@ impl Removal {
     fn new(verb: &str, detail: &str, pruning: Pruning, outcome: &str) -> Self {
         Self {
             pruning,
+            is_handed_over: false,
             subject: "it".to_owned(),
             phrases: [format!("the commit {verb} "), format!("{detail}, {outcome}")],
         }

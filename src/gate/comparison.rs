@@ -13,7 +13,7 @@ use crate::base::request::{Operation, Request, User};
 use crate::guard::judge::{Decision, Verdict};
 use crate::guard::policy::PolicySet;
 use crate::guard::update;
-use crate::model::inventory::{Group, Inventory, Origin, is_profile, is_rendered};
+use crate::model::inventory::{Group, Inventory, Origin, is_profile, is_rendered, mounted_claims};
 
 /// What a revision declares for one cluster.
 pub(super) struct Declared<'d> {
@@ -47,6 +47,31 @@ impl<'d> Declared<'d> {
         let objects = self.objects.iter().copied().map(|placed| &placed.object);
         let namespaces = objects.filter(|object| object.is("", "Namespace"));
         namespaces.map(|namespace| (namespace.reference().name.as_str(), namespace)).collect()
+    }
+
+    /// Returns the database that a CronJob backs up.
+    pub(super) fn backed_up_by(&self, cron_job: &Object) -> Option<&Group> {
+        let ObjectRef { namespace, name, .. } = cron_job.reference();
+        let mut groups = self.inventory().groups_in(namespace).map(|(_, group)| group);
+        groups.find(|group| {
+            let backup = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
+            backup.is_some_and(|backup| (&backup.0, &backup.1) == (namespace, name))
+        })
+    }
+
+    /// Returns the database whose dumps go to a claim.
+    pub(super) fn dumped_to(&self, claim: &Object) -> Option<&Group> {
+        if !claim.is("", "PersistentVolumeClaim") {
+            return None;
+        }
+
+        let ObjectRef { namespace, name, .. } = claim.reference();
+        let objects = self.objects.iter().map(|placed| &placed.object);
+        let mut writers = objects.filter(|object| {
+            object.reference().namespace == *namespace
+                && mounted_claims(object).any(|mounted| mounted == name)
+        });
+        writers.find_map(|cron_job| self.backed_up_by(cron_job))
     }
 
     /// Returns the cluster as it would be if all ran as it is written.
@@ -110,16 +135,6 @@ impl<'c> Comparison<'c> {
         }
     }
 
-    /// Returns the database that a CronJob of the base backs up.
-    pub(super) fn backed_up_by(&self, cron_job: &Object) -> Option<&'c Group> {
-        let ObjectRef { namespace, name, .. } = cron_job.reference();
-        let mut groups = self.declared.inventory().groups_in(namespace).map(|(_, group)| group);
-        groups.find(|group| {
-            let backup = group.database.as_ref().and_then(|facts| facts.backed_up_by.as_ref());
-            backup.is_some_and(|backup| (&backup.0, &backup.1) == (namespace, name))
-        })
-    }
-
     /// Returns a warning if a commit edits the command of a dump. Only its script knows what it covers and keeps.
     fn edited_dump(&self, old: &Object, new: &Object) -> Option<String> {
         let commands = |cron_job: &Object| -> Vec<Value> {
@@ -132,7 +147,7 @@ impl<'c> Comparison<'c> {
             return None;
         }
 
-        let database = self.backed_up_by(old)?;
+        let database = self.declared.backed_up_by(old)?;
         Some(escape_to_one_line(&format!(
             "warning: not checked whether the new command of {} dumps as much of {database}, and keeps the dumps as long",
             new.reference()

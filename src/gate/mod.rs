@@ -15,6 +15,7 @@ mod fallback;
 mod live_objects;
 mod comparison;
 mod removals;
+mod left_behind;
 mod replacements;
 mod updates;
 
@@ -137,6 +138,9 @@ pub(crate) fn judge(commit: &Commit<'_>) -> Judgement {
                 changed_namespaces: &changed_namespaces,
             };
             comparison.judge(changes, &mut judgement);
+        }
+        if commit.broken.is_none() {
+            left_behind::find(changes, declared, &mut judgement);
         }
     }
 

@@ -136,6 +136,16 @@ impl Deployer {
         identity(&self.object) == identity(&other.object)
     }
 
+    /// Whether it is a Kustomization that takes its files from this source.
+    pub(super) fn reads_from(&self, source: &ObjectRef) -> bool {
+        let reference = &self.object.value()["spec"]["sourceRef"];
+        let namespace =
+            reference["namespace"].as_str().unwrap_or(&self.object.reference().namespace);
+        reference["kind"] == *source.kind
+            && reference["name"] == *source.name
+            && namespace == source.namespace
+    }
+
     fn kind(&self) -> &str {
         &self.object.reference().kind
     }
@@ -217,6 +227,12 @@ impl Deployer {
             // By default, Argo CD deletes the last instance of a hook before it creates the next.
             _ if object.annotation(ARGO_HOOK).is_some_and(|phases| phases != "Skip") => {
                 Some((format!("its annotation `{ARGO_HOOK}`"), EVERY_SYNC))
+            }
+            // It updates these in place, whatever the options say.
+            _ if ["Namespace", "CustomResourceDefinition"]
+                .contains(&object.reference().kind.as_str()) =>
+            {
+                None
             }
             _ => {
                 let forces = self.has_option(object, "Force=true");

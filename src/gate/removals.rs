@@ -11,16 +11,14 @@ use super::placed::{Deployer, Placed, Pruning};
 use super::updates::weigh_in;
 use super::world::verdict_with;
 use super::{Commit, Finding, Judgement};
-use crate::base::object::{Object, ObjectRef};
+use crate::base::object::Object;
 use crate::base::request::Request;
 use crate::guard::deletion;
 use crate::guard::deletion::confirmation::{CONFIRM, names};
 use crate::guard::judge::{Decision, Guard, Verdict};
 use crate::guard::policy::{Enforcement, Reason, Violation};
 use crate::guard::update::{self, declared_engine, is_release};
-use crate::model::inventory::{
-    Inventory, chart_engine, declared_secret_name, is_rendered, mounted_claims,
-};
+use crate::model::inventory::{Inventory, chart_engine, declared_secret_name, is_rendered};
 
 fn is_confirmed_for(object: &Object, database: &str) -> bool {
     names(object.annotation(CONFIRM)).any(|listed| listed.rsplit('/').next() == Some(database))
@@ -95,20 +93,11 @@ impl Comparison<'_> {
     /// Reports the removal of the claim that a database's dumps go to. Manifests do not show whether a dump has been taken,
     /// so without a cluster the claim must be taken to hold some.
     fn of_claim_with_dumps(&self, claim: &Object, removal: &Removal) -> Option<Verdict> {
-        if !claim.is("", "PersistentVolumeClaim")
-            || self.commit.has_cluster
-            || removal.pruning == Pruning::Never
-        {
+        if self.commit.has_cluster || removal.pruning == Pruning::Never {
             return None;
         }
 
-        let ObjectRef { namespace, name, .. } = claim.reference();
-        let objects = self.declared.objects.iter().map(|placed| &placed.object);
-        let mut writers = objects.filter(|object| {
-            object.reference().namespace == *namespace
-                && mounted_claims(object).any(|mounted| mounted == name)
-        });
-        let group = writers.find_map(|cron_job| self.backed_up_by(cron_job))?;
+        let group = self.declared.dumped_to(claim)?;
         if is_confirmed_for(claim, &group.name) {
             return None;
         }
@@ -248,7 +237,7 @@ impl Comparison<'_> {
         {
             let annotation = deployer.keeping_annotation();
             let keep = format!(
-                "to keep it in the cluster, first merge a commit that gives it the annotation `{annotation}`"
+                "to keep it in the cluster, first merge a commit that gives it the annotation `{annotation}`, and likewise its Secrets and backups"
             );
             last.remedy = std::mem::take(&mut last.remedy).next(keep);
         }
@@ -263,14 +252,20 @@ impl Comparison<'_> {
     }
 }
 
-/// Returns the objects that a sync deletes and that are or make a Secret, each with the name of that.
+/// Returns the objects whose Secret a sync deletes, each with the name of that.
 pub(super) fn removed_secrets<'p>(
     changes: &[(&'p Placed, Change<'_>)],
 ) -> Vec<(&'p Placed, &'p str)> {
     let mut removed = Vec::new();
     for (old, change) in changes {
-        if matches!(change, Change::Removed(removal) if removal.pruning != Pruning::Never) {
-            removed.extend(declared_secret_name(&old.object).map(|secret| (*old, secret)));
+        let Some(secret) = declared_secret_name(&old.object) else { continue };
+        let is_gone = match change {
+            Change::Removed(removal) => removal.pruning != Pruning::Never,
+            Change::Kept(new) => declared_secret_name(&new.object) != Some(secret),
+            Change::TakenOver(..) => false,
+        };
+        if is_gone {
+            removed.push((*old, secret));
         }
     }
     removed

@@ -22,13 +22,15 @@ pub(super) fn find(
 ) {
     let is_replaced = |placed: &Placed| {
         let deployer = placed.deployer.as_ref();
-        deployer.is_some_and(|deployer| deployer.replacement(&placed.object).is_some())
+        let replacement = deployer.and_then(|deployer| deployer.replacement(&placed.object));
+        // The API server hardly rejects a change of an object without a namespace, such as a Namespace.
+        replacement.is_some_and(|(_, when)| {
+            when == EVERY_SYNC || !placed.object.reference().namespace.is_empty()
+        })
     };
 
     for new in &declared.objects {
-        let has_data =
-            !new.object.reference().namespace.is_empty() && deletion::may_hold_data(&new.object);
-        if !is_replaced(new) || !has_data {
+        if !is_replaced(new) || !deletion::may_hold_data(&new.object) {
             continue;
         }
         if commit.before.objects.iter().any(|old| old.object == new.object && is_replaced(old)) {
@@ -43,7 +45,7 @@ pub(super) fn find(
         let old = earlier
             .find(|old| old.part == new.part && old.object.reference() == new.object.reference());
         let rejected = old.and_then(|old| rejected_field(&old.object, &new.object));
-        judgement.findings.extend(replacement(new, rejected, inventory));
+        judgement.findings.extend(replacement(new, rejected, inventory, declared));
     }
 }
 
@@ -74,14 +76,22 @@ fn rejected_field(old: &Object, new: &Object) -> Option<String> {
     Some(changes::describe(&field.path))
 }
 
-fn replacement(new: &Placed, rejected: Option<String>, inventory: &Inventory) -> Option<Finding> {
+fn replacement(
+    new: &Placed,
+    rejected: Option<String>,
+    inventory: &Inventory,
+    declared: &Declared<'_>,
+) -> Option<Finding> {
     let deployer = new.deployer.as_ref()?;
     let (setting, when) = deployer.replacement(&new.object)?;
 
     let deletion = sync_request(&new.object, None, Some(deployer));
     let inventory = deletion::inventory_for(&deletion, inventory);
     let losses = deletion::losses(&deletion, &inventory);
-    let loss = losses.iter().find(|loss| loss.is_destructive())?;
+    let loss = match losses.iter().find(|loss| loss.is_destructive()) {
+        Some(loss) => loss.describe().to_string(),
+        None => format!("destroys the dumps of {}", declared.dumped_to(&new.object)?),
+    };
 
     let (when, enforcement) = match rejected {
         Some(field) if when == ON_REJECTION => (
@@ -93,10 +103,7 @@ fn replacement(new: &Placed, rejected: Option<String>, inventory: &Inventory) ->
         _ => (when.to_owned(), Enforcement::Warn),
     };
     let violation = Violation {
-        message: format!(
-            "with {setting}, {deployer} deletes and recreates it {when}; that {}",
-            loss.describe()
-        ),
+        message: format!("with {setting}, {deployer} deletes and recreates it {when}; that {loss}"),
         remedy: "remove that setting, or give it only to the objects that need it, such as Jobs"
             .into(),
         enforcement,

@@ -231,6 +231,10 @@ impl<'o> Comparison<'o> {
             "limits.respectBudgets" => changes.extend(self.new_failovers(old, new)),
             _ => {}
         }
+        // Another policy stops live chaos only for its own limits, so it cannot stand in here.
+        if from == Enforcement::Deny && can_be_breached(part) {
+            changes.extend(relaxations("onBreach", &old.spec["onBreach"], &new.spec["onBreach"]));
+        }
         if binds_evictions(old, part) {
             changes.extend(relaxations("drains", &old.spec["drains"], &new.spec["drains"]));
         }
@@ -318,6 +322,11 @@ fn depends_on_conditions(terms: &Terms<'_>, part: &str) -> bool {
         "drains" => terms.policy.judges_maintenance_as_chaos(),
         _ => true,
     }
+}
+
+/// Whether live chaos can come to violate a part.
+fn can_be_breached(part: &str) -> bool {
+    part == "windows" || part.starts_with("limits.") || part.starts_with(RULE)
 }
 
 /// Whether `drains` decides what a part means for evictions.

@@ -225,7 +225,8 @@ pub(super) fn backups_stopped(engine: &str, cause: Option<&str>) -> Harm {
 
 /// Returns the harm of removing the object that declares a Secret which backups need.
 pub(crate) fn backups_without_secret(engine: &str, secret: &str, removed: &ObjectRef) -> Harm {
-    let cause = format!("it removes {removed}, and they still need the Secret {secret}");
+    let cause =
+        format!("it removes the Secret {secret}, which {removed} declares and they still need");
     let harm = backups_stopped(engine, Some(&cause))
         .with_safe_way("keep that Secret, or give the backups another one in the same commit");
     Harm { always_fails_gate: true, ..harm }

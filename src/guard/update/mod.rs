@@ -53,6 +53,7 @@ pub(crate) use declared::{
     alone, backups_without_secret, declared_engine, declared_harms, is_release,
 };
 pub(crate) use harm::Harm;
+pub(crate) use part::{are_linked, spec_names};
 pub(crate) use restart::RESTARTED_AT;
 pub(crate) use retention::lowered_retention;
 pub(crate) use version::CONFIRM_VERSION;

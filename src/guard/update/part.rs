@@ -17,7 +17,12 @@ pub(super) struct Part {
 }
 
 /// Whether one of two objects has the name of the other in its spec.
-pub(super) fn are_linked(one: &Object, other: &Object) -> bool {
+pub(crate) fn are_linked(one: &Object, other: &Object) -> bool {
+    spec_names(one, &other.reference().name) || spec_names(other, &one.reference().name)
+}
+
+/// Whether any string in the spec of an object is this name.
+pub(crate) fn spec_names(object: &Object, name: &str) -> bool {
     fn has(value: &Value, name: &str) -> bool {
         match value {
             Value::Object(fields) => fields.values().any(|field| has(field, name)),
@@ -26,8 +31,7 @@ pub(super) fn are_linked(one: &Object, other: &Object) -> bool {
             Value::Null | Value::Bool(_) | Value::Number(_) => false,
         }
     }
-    let names = |from: &Object, to: &Object| has(&from.value()["spec"], &to.reference().name);
-    names(one, other) || names(other, one)
+    has(&object.value()["spec"], name)
 }
 
 /// Returns an object as its author wrote it. A status describes the past, and would decide in place of the spec.

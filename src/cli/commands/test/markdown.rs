@@ -18,6 +18,8 @@ use crate::cli::inputs::manifest::ManifestSet;
 /// The accepted block types. With `text` instead of `yaml`, a block lists file names.
 const BLOCK_TYPES: &str = "`yaml policy`, `yaml world`, `yaml object` or `text expected`";
 
+const BLOCK_KINDS: [&str; 4] = ["policy", "world", "object", "expected"];
+
 /// Block type used by backup tests. A file with such a block is not a policy test.
 const DATABASE_BLOCK: &str = "database";
 
@@ -126,6 +128,12 @@ impl MarkdownParser<'_> {
     ) -> Result<Option<PolicyTest>, Vec<InputFailure>> {
         let fail = |line: usize, message: &str| Err(vec![self.sheet.failure(line, message)]);
         let blocks = &section.blocks;
+        // A test whose blocks are all mislabelled would otherwise pass for prose.
+        if let Some(block) = blocks.iter().find(|block| block.is_mislabelled()) {
+            let label = format!("{} {}", block.language, block.kind);
+            return fail(block.line, &format!("`{}`, expected {BLOCK_TYPES}", label.trim_end()));
+        }
+
         let objects = || blocks.iter().filter(|block| block.kind == "object");
         let Some(last) = blocks.iter().rfind(|block| block.kind == "expected") else {
             return match objects().next() {
@@ -137,7 +145,7 @@ impl MarkdownParser<'_> {
             };
         };
         for block in blocks {
-            let known = ["policy", "world", "object", "expected"].contains(&block.kind.as_str());
+            let known = BLOCK_KINDS.contains(&block.kind.as_str());
             if !known && !block.kind.is_empty() {
                 let message =
                     format!("`{} {}`, expected {BLOCK_TYPES}", block.language, block.kind);
@@ -268,6 +276,14 @@ fn sections(text: &str) -> Vec<Section> {
 }
 
 impl Block {
+    /// Whether its type is in the place of the language, or has a capital letter.
+    fn is_mislabelled(&self) -> bool {
+        BLOCK_KINDS.iter().any(|kind| {
+            self.language.eq_ignore_ascii_case(kind)
+                || self.kind != *kind && self.kind.eq_ignore_ascii_case(kind)
+        })
+    }
+
     /// Creates a block from its info string and its byte range in `markdown`.
     fn new(info: &str, markdown: &str, range: Range<usize>) -> Self {
         let line = line_of(markdown, range.start);
@@ -302,6 +318,16 @@ impl Block {
 #[cfg(test)]
 mod parse {
     use super::*;
+
+    #[test]
+    fn type_without_a_language_or_with_a_capital_is_mislabelled() {
+        for (label, expected) in
+            [("expected", true), ("text Object", true), ("text expected", false), ("sh", false)]
+        {
+            let found = sections(&format!("```{label}\n```\n"));
+            assert_eq!(found[0].blocks[0].is_mislabelled(), expected, "{label}");
+        }
+    }
 
     #[test]
     fn sections_and_blocks_have_line_numbers() {

@@ -18,6 +18,14 @@ use crate::model::inventory::{
 /// Annotation on a CronJob that lists the databases it backs up, each as `namespace/name`.
 pub(in crate::model::inventory) const BACKS_UP: &str = "firebreak.dev/backs-up";
 
+/// Says that the schedule of a CronJob has six fields, as that of CloudNativePG has.
+fn schedule_with_seconds(cron_job: &Object) -> Option<String> {
+    let cron = text(cron_job.value(), "/spec/schedule");
+    // A template or a time zone has spaces of its own.
+    let has_seconds = cron.split_whitespace().count() == 6 && !cron.contains(['$', '{', '=']);
+    has_seconds.then(|| format!("the schedule {cron:?} has six fields, and a CronJob takes five"))
+}
+
 /// The CronJobs that back up one database.
 pub(crate) struct BackupCronJobs<'c>(pub(crate) Vec<&'c Object>);
 
@@ -87,7 +95,8 @@ impl<'c> BackupCronJobs<'c> {
     ) -> impl Iterator<Item = BackupSchedule> {
         self.0.iter().map(move |cron_job| {
             let spec = &cron_job.value()["spec"];
-            let defect = super::dump_defects::find(cron_job, members, world);
+            let defect = schedule_with_seconds(cron_job)
+                .or_else(|| super::dump_defects::find(cron_job, members, world));
             let schedule = BackupSchedule::new(text(spec, "/schedule"), text(spec, "/timeZone"))
                 .paused_if(is_true(spec, "/suspend"))
                 .with_mismatch(defect.or_else(|| only_failures(cron_job, world)));

@@ -123,6 +123,43 @@ fn removal_of_the_claim_with_the_dumps_needs_a_confirmation() {
 }
 
 #[test]
+fn claim_with_the_dumps_is_not_recreated_by_a_forced_sync() {
+    let repository = with_mysql();
+    repository.write(SYNC_FILE, &flux("apps", &json!({"force": true})));
+    repository.write("apps/dump.yaml", &dump_of("--all-databases"));
+    repository.write("apps/dumps.yaml", &claim("dumps", "gp2", "50Gi")).commit();
+
+    let output = gate(repository.write("apps/dumps.yaml", &claim("dumps", "gp3", "50Gi")));
+    assert_output(&output, 1, &["destroys the dumps of StatefulSet shop/mysql"]);
+}
+
+#[test]
+fn dump_whose_schedule_has_seconds_is_no_backup() {
+    let repository = with_mysql();
+    let dump = dump_of("--all-databases");
+    repository.write("apps/dump.yaml", &dump).commit();
+
+    let with_seconds = merged(dump, &json!({"spec": {"schedule": "0 0 3 * * *"}}));
+    assert_output(&gate(repository.write("apps/dump.yaml", &with_seconds)), 1, &["six fields"]);
+}
+
+#[test]
+fn namespace_of_a_database_is_not_made_a_hook() {
+    let spec = json!({"source": {"path": "apps"}, "syncPolicy": {"automated": {"prune": true}}});
+    let argo = in_shop("argoproj.io/v1alpha1", "Application", "apps", &json!({"spec": spec}));
+    let namespace = json!({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}});
+    let repository = repository();
+    repository.write(SYNC_FILE, &argo).write("apps/namespace.yaml", &namespace).commit();
+    let with = |annotations: Value| {
+        gate(repository.write("apps/namespace.yaml", &annotated(namespace.clone(), &annotations)))
+    };
+
+    let hook = with(json!({"argocd.argoproj.io/hook": "PreSync"}));
+    assert_output(&hook, 1, &["DatabaseReplaceable", "Cluster shop/orders"]);
+    assert_passes(&with(json!({"argocd.argoproj.io/sync-options": "Force=true,Replace=true"})));
+}
+
+#[test]
 fn database_that_the_source_ignores_is_removed() {
     let source = |ignore: &str| {
         let spec = json!({"spec": {"ignore": ignore}});

@@ -227,6 +227,26 @@ fn deployer_of_a_database_is_not_redirected_in_silence() {
 }
 
 #[test]
+fn fork_of_the_repository_needs_a_reason() {
+    let url = |owner: &str| format!("https://git.example.com/{owner}/fleet.git");
+
+    let application = |owner| argo(&json!({"source": {"repoURL": url(owner)}}));
+    let repository = deployed_by(&application("team"));
+    let output = gate(repository.write(SYNC_FILE, &application("other")));
+    assert_output(&output, 1, &["edits spec.source.repoURL", "Cluster shop/orders"]);
+
+    let source = |owner| {
+        let spec = json!({"spec": {"url": url(owner)}});
+        in_shop("source.toolkit.fluxcd.io/v1", "GitRepository", "flux-system", &spec)
+    };
+    let reference = json!({"sourceRef": {"kind": "GitRepository", "name": "flux-system"}});
+    let repository = deployed_by(&flux("apps", &reference));
+    repository.write("clusters/source.yaml", &source("team")).commit();
+    let output = gate(repository.write("clusters/source.yaml", &source("other")));
+    assert_output(&output, 1, &["edits spec.url", "Cluster shop/orders"]);
+}
+
+#[test]
 fn check_of_one_file_names_the_policies_that_it_did_not_read() {
     let repository = repository();
     repository

@@ -192,6 +192,18 @@ fn denied_experiment_of_a_policy_test_does_not_fail_the_gate() {
 }
 
 #[test]
+fn baseline_does_not_abort_in_the_place_of_a_stricter_policy() {
+    let strict = |action: &str| {
+        named("production", &json!({"limits": {"minHealthy": 2}, "onBreach": action}))
+    };
+    let repository = repository();
+    repository.write("apps/policy.yaml", &strict("Abort")).commit();
+
+    let output = gate(repository.write("apps/policy.yaml", &strict("Report")));
+    assert_output(&output, 1, &["PolicyWeakened", "onBreach from Abort to Report"]);
+}
+
+#[test]
 fn shorter_retention_is_a_weakening() {
     let store = |days: &str| {
         in_shop(

@@ -68,6 +68,40 @@ fn key_that_a_backup_needs_and_its_secret_lacks_is_a_risk() {
 }
 
 #[test]
+fn another_target_for_the_external_secret_of_a_backup_fails_the_gate() {
+    let external = |target: &str| {
+        let spec = json!({"target": {"name": target}, "dataFrom": [{}]});
+        in_shop("external-secrets.io/v1", "ExternalSecret", "keys", &json!({"spec": spec}))
+    };
+    let repository = repository();
+    repository.write(DATABASE_FILE, &list_of(&backed_up("login")));
+    repository.write(SECRET_FILE, &external("login")).commit();
+
+    let denial = gate(repository.write(SECRET_FILE, &external("renamed")));
+    assert_output(&denial, 1, &["BackupsStopped", "it removes the Secret login"]);
+}
+
+#[test]
+fn database_that_stays_in_the_cluster_keeps_its_schedule_and_its_secret() {
+    let kept = |object: &Value| {
+        let annotations = json!({"kustomize.toolkit.fluxcd.io/prune": "disabled"});
+        annotated(object.clone(), &annotations)
+    };
+    let [secret, ..] = declarations(["key-id", "key-secret"]);
+    let [cluster, schedule] = backed_up("login");
+    let remove = |objects: &[Value]| {
+        let repository = repository();
+        repository.write(DATABASE_FILE, &list_of(objects)).commit();
+        gate(repository.remove(DATABASE_FILE))
+    };
+
+    let denial = remove(&[kept(&cluster), schedule.clone(), secret.clone()]);
+    assert_output(&denial, 1, &["ScheduledBackup shop/", "Secret shop/login is denied"]);
+    assert_output(&denial, 1, &["Cluster shop/orders stays in the cluster, and needs it"]);
+    assert_passes(&remove(&[kept(&cluster), kept(&schedule), kept(&secret)]));
+}
+
+#[test]
 fn removal_of_the_secret_of_a_backup_fails_the_gate() {
     let [plain, sealed, ..] = declarations(["key-id", "key-secret"]);
     let repository = repository();
@@ -78,7 +112,7 @@ fn removal_of_the_secret_of_a_backup_fails_the_gate() {
 
     assert_passes(&gate(repository.write(SECRET_FILE, &sealed)));
     let denial = gate(repository.remove(SECRET_FILE));
-    assert_output(&denial, 1, &["BackupsStopped", "it removes Secret shop/login"]);
+    assert_output(&denial, 1, &["BackupsStopped", "it removes the Secret login"]);
     assert_passes(&gate(repository.write(DATABASE_FILE, &list_of(&backed_up("made-elsewhere")))));
 
     let advised =
