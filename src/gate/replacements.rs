@@ -89,7 +89,7 @@ fn replacement(
     let inventory = deletion::inventory_for(&deletion, inventory);
     let losses = deletion::losses(&deletion, &inventory);
     let loss = match losses.iter().find(|loss| loss.is_destructive()) {
-        Some(loss) => loss.describe().to_string(),
+        Some(loss) => loss.describe(),
         None => format!("destroys the dumps of {}", declared.dumped_to(&new.object)?),
     };
 

@@ -36,7 +36,7 @@ use crate::model::inventory::{Inventory, Origin};
 use crate::run::sanctioned::RESUMED_AFTER;
 use crate::run::suite::SUITE_LABEL;
 use crate::run::supervise::existing::ExistingChaos;
-use crate::run::supervise::stop::restart_patch;
+use crate::run::supervise::stop::{STOPPED_BY, restart_patch};
 
 /// Delay before the first object is resumed, so that the webhook has seen the stop go.
 const RELEASE_DELAY: Duration = Duration::from_secs(1);
@@ -158,7 +158,7 @@ impl ResumeArgs {
         }
     }
 
-    /// Lists or resumes what the selected stops have paused. A child resumes with its parent.
+    /// Lists or resumes what the selected stops have paused.
     async fn handle_paused(
         &self,
         client: &DynamicClient,
@@ -218,11 +218,24 @@ async fn restart_object(
         writeln!(out, "EmergencyStop {stop} released")?;
         sleep(RELEASE_DELAY).await;
     }
-    let Some(patch) = restart_patch(root, &existing) else {
+
+    // A CronJob does not restart its suspended Job, and may skip its ticks because of that Job.
+    let children = existing.iter().filter(|chaos| {
+        chaos.object.annotation(STOPPED_BY).is_some()
+            && existing.parent(chaos).is_some_and(|parent| parent.reference() == root.reference())
+    });
+    let family = std::iter::once(root).chain(children);
+    let paused: Vec<(&Object, Value)> =
+        family.filter_map(|chaos| Some((chaos.object, restart_patch(chaos, &existing)?))).collect();
+    if paused.is_empty() {
         bail!("{} is not paused, or cannot be restarted", root.reference());
-    };
-    let is_resumed = restart(client, root.object, &patch, destination, out).await?;
-    Ok(Outcome::from_counts(usize::from(!is_resumed), 0))
+    }
+
+    let mut remaining = 0;
+    for (object, patch) in &paused {
+        remaining += usize::from(!restart(client, object, patch, destination, out).await?);
+    }
+    Ok(Outcome::from_counts(remaining, 0))
 }
 
 /// Resumes an object and prints the result. Returns whether it was resumed.

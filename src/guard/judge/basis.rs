@@ -62,6 +62,10 @@ impl Pass {
     pub(crate) const NO_CHAOS: Self =
         Self::no_database("no chaos object").worded("no database, and no chaos");
 
+    /// For a program that is labelled as chaos, and in which no fault was found.
+    pub(crate) const UNKNOWN_FAULT: Self =
+        Self::not_checked(Self::NO_CHAOS.reason).worded("not checked, chaos without a known fault");
+
     /// For the update of a database of which every changed field is known to be harmless, or was judged to be.
     pub(crate) const HARMLESS_UPDATE: Self =
         Self::harmless(Self::NO_CHAOS.reason).worded("harmless, an update of a database");

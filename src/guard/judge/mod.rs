@@ -80,6 +80,11 @@ pub fn judge(
     context.apply_stops(&mut verdict);
 
     match verdict.passed {
+        Some(pass)
+            if pass == Pass::NO_CHAOS && request.object.iter().any(stops::is_labelled_program) =>
+        {
+            verdict.passed = Some(Pass::UNKNOWN_FAULT);
+        }
         Some(pass) if pass == Pass::NO_CHAOS => {
             verdict.passed = Some(ordinary::pass_without_chaos(&request.target, inventory));
         }

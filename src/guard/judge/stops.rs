@@ -29,17 +29,22 @@ const PASSIVE_KINDS: [&str; 7] = [
     "WorkflowTemplate",
 ];
 
-/// Whether an object is chaos that a stop applies to. A labelled Job or workflow counts even if no
+/// Whether an object is chaos that a stop applies to. A labelled pod, Job or workflow counts even if no
 /// fault was found in it.
 pub(crate) fn is_chaos(object: &Object, reading: &Reading) -> bool {
-    let it = object.reference();
-    let is_labelled = chaos::is_labelled_as_chaos(object);
-    let is_program = it.group == "batch" || chaos::acts_through_others(object);
     let declares_faults = match reading {
         Ok(found) => found.iter().any(|it| it.declared && !it.faults.is_empty()),
-        Err(_) => is_labelled || chaos::is_tool_object(object),
+        Err(_) => chaos::is_labelled_as_chaos(object) || chaos::is_tool_object(object),
     };
-    (declares_faults || is_labelled && is_program) && !is_lookalike(object)
+    declares_faults && !is_lookalike(object) || is_labelled_program(object)
+}
+
+/// Whether an object runs something of its own, and is labelled as chaos. The pod of an owner has that owner's labels.
+pub(super) fn is_labelled_program(object: &Object) -> bool {
+    let is_bare_pod = object.is("", "Pod") && object.controller().is_none();
+    let is_program =
+        is_bare_pod || object.reference().group == "batch" || chaos::acts_through_others(object);
+    is_program && chaos::is_labelled_as_chaos(object) && !is_lookalike(object)
 }
 
 /// Whether an object only resembles chaos, so that ending it would do harm.
@@ -74,6 +79,8 @@ pub(crate) fn is_in_scope(
     }
     let experiment = match reading {
         Ok(Some(experiment)) if !experiment.faults.is_empty() => experiment,
+        // It may act over the network, as a database's client does.
+        Ok(_) if is_labelled_program(object) => return true,
         Ok(_) => {
             // Chaos Mesh may have failed to remove the last rules from a pod.
             let ObjectRef { namespace, name, .. } = object.reference();

@@ -129,7 +129,10 @@ fn misspelled_actions(policy: &Policy, object: &Object) -> Vec<Lint> {
         }
 
         for text in expression.split(['\'', '"']).skip(1).step_by(2) {
-            let is_meant = |name: &&str| name.eq_ignore_ascii_case(text) || is_typo_of(name, text);
+            // Chaos tools write `pod-kill` for `PodKill`.
+            let joined = text.replace('-', "");
+            let is_meant =
+                |name: &&str| name.eq_ignore_ascii_case(&joined) || is_typo_of(name, text);
             if names().all(|name| name != text)
                 && let Some(meant) = names().find(is_meant)
             {

@@ -219,14 +219,16 @@ impl StopMethod {
 }
 
 /// Returns the command that restarts an object which firebreak has paused, if it can be restarted by
-/// itself. A child resumes with its parent.
+/// itself. A child resumes with its parent, except for the Job of a CronJob.
 pub(crate) fn restart_command(
     chaos: &ChaosObject<'_>,
     existing: &ExistingChaos<'_>,
 ) -> Option<Command> {
     let object = chaos.object;
     let ObjectRef { kind, namespace, name, .. } = chaos.reference();
-    let has_parent = existing.parent(chaos).is_some() || object.label(RUN_UID_LABEL).is_some();
+    let has_parent =
+        existing.parent(chaos).is_some_and(|parent| !parent.object.is("batch", "CronJob"))
+            || object.label(RUN_UID_LABEL).is_some();
     let is_over = object.is_terminating() || object.is("batch", "Job") && is_finished(object);
     StopMethod::of(chaos).resume_patch(object)?;
     (!has_parent && !is_over).then(|| command!("firebreak resume {}/{}/{}", kind, namespace, name))

@@ -433,6 +433,10 @@ def test_passed_major_upgrade_prints_the_confirmation_for_the_original(stage: St
     if not isinstance(system, CloudNativePG):
         pytest.skip("Crunchy upgrades with a PGUpgrade, and not with a change of the manifest")
 
+    # The operator deletes the claims of all standbys. With two members, one request takes the last of them.
+    system.apply(merged(last_applied(stage), {"spec": {"instances": 2}}))
+    stage.settle(size=2)
+
     # The twin replays the archive, so it lacks the extension once this segment is there.
     system.sql(system.primary(), "DROP EXTENSION hstore")
     segment = system.sql(system.primary(), "SELECT pg_walfile_name(pg_switch_wal())")
@@ -453,4 +457,5 @@ def test_passed_major_upgrade_prints_the_confirmation_for_the_original(stage: St
         return system.sql(system.primary(), "SHOW server_version").startswith("16.")
 
     until("the upgrade of the original", runs_next_version, timeout=600, interval=5)
-    stage.assert_stored(rows, stage.settle().members)
+    stage.assert_stored(rows, stage.settle(size=2).members)
+    system.assert_no_controller_was_denied()

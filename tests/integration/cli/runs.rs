@@ -466,6 +466,18 @@ async fn closed_stdout_reports_that_the_run_continues() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
+async fn stop_of_a_run_fails_while_its_fault_may_be_in_effect() {
+    let cluster = TestCluster::start().await;
+    cluster.add_run("pod-delete-17", &json!({"phase": "Reverting"}));
+    let stop = || cluster.run(&["stop", "team/pod-delete-17", "--timeout=0s"]);
+    assert_output(&stop(), 1, &["its fault may still be in effect"]);
+
+    let path = "/apis/firebreak.dev/v1alpha1/namespaces/team/experimentruns/pod-delete-17";
+    cluster.edit(path, |run| run["status"]["phase"] = json!("Verifying"));
+    assert_output(&stop(), 0, &["no fault of it is in effect"]);
+}
+
+#[tokio::test(flavor = "multi_thread")]
 async fn stop_and_approve_write_to_the_cluster() {
     let cluster = TestCluster::start().await;
     cluster.add_run("pod-delete-17", &preflight_status());

@@ -31,6 +31,8 @@ pub(super) async fn dry_runs(
         let method = StopMethod::of(chaos);
         // Only `firebreak-injections` may delete pods, and a finished Job can no longer be suspended.
         let is_covered = reference.kind != "Pod" && (chaos.is_active || reference.kind != "Job");
+        // firebreak sends no request for what is already paused, and may not mark it.
+        let is_covered = is_covered && !method.is_requested(chaos.object);
         if is_covered && matches!(method, StopMethod::Set(_) | StopMethod::Delete) {
             let key = (
                 &reference.group,

@@ -54,7 +54,7 @@ pub(crate) struct RehearseArgs {
     /// Write the report to this .html, .md, .json or .xml (JUnit) file, whatever the outcome. Can be repeated
     #[arg(long = "report", value_name = "FILE", value_parser = parse_report_path)]
     reports: Vec<PathBuf>,
-    /// Only print the plan and the twin's manifest
+    /// Only print what the twin needs, and its manifest
     #[arg(long)]
     dry_run: bool,
     /// Do not ask

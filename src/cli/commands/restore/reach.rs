@@ -196,7 +196,7 @@ impl Restorer<'_, '_> {
                 bail!(self.not_archived_yet(original, &primary, time))
             }
             (None, Some(archived)) if !plan.is_drill => Ok(Some(format!(
-                "It lacks the writes since {}, which are not archived yet. To have them too, run this first:\n{}",
+                "It lacks the writes since {}, if there are any, because they are not archived yet. To have them too, run this once before you go on:\n{}",
                 show_time(Timestamp::from_second(archived.as_second())?),
                 self.archiving_command(&primary)
             ))),

@@ -5,6 +5,7 @@ pub(super) mod progress;
 pub(crate) mod all;
 mod fleet;
 pub(super) mod object;
+mod run;
 
 use std::io::Write;
 use std::time::Duration;
@@ -16,7 +17,7 @@ use serde_json::{Value, json};
 
 use crate::base::calendar::parse_own_duration;
 use crate::cli::inputs::live::LiveClusterArgs;
-use crate::cli::inputs::live_runs::{is_finished, patch_run, unfinished_runs};
+use crate::cli::inputs::live_runs::{patch_run, unfinished_runs};
 use crate::cli::inputs::lookup::NamespacedName;
 use crate::cli::terminal::Outcome;
 use crate::run::sanctioned::RUN_KIND;
@@ -46,7 +47,7 @@ pub(crate) struct StopArgs {
     /// Have the server delete the pod that a stop or `status` names, if you may not: NAME or NAMESPACE/NAME
     #[arg(long, value_name = "POD", conflicts_with_all = ["run", "all", "database"])]
     pub(super) delete_pod: Option<String>,
-    /// Maximum time to wait for chaos objects to stop. With 0s, asks for them to stop and does not wait
+    /// Maximum time to wait for the chaos to stop. With 0s, asks for it to stop and does not wait
     #[arg(long, value_name = "DURATION", default_value = "2m", value_parser = parse_own_duration)]
     pub(super) timeout: Duration,
     /// Reason for stopping, recorded for other users to see
@@ -92,11 +93,9 @@ impl StopArgs {
         let as_run = match &name.kind {
             Some(kind) if !kind.eq_ignore_ascii_case(RUN_KIND) => None,
             Some(_) | None => match patch_run(&client, &name.name, self.abort_patch()).await {
-                Ok(run) => {
-                    let state =
-                        if is_finished(&run) { "has already finished" } else { "is stopping" };
-                    writeln!(out, "{} {state}", name.name)?;
-                    return Ok(Outcome::Fine);
+                Ok(aborted) => {
+                    let following = run::follow(client, &name.name, aborted, self.timeout, out);
+                    return Box::pin(following).await;
                 }
                 Err(error) => Some(error),
             },

@@ -243,7 +243,10 @@ impl<'a> NamespaceData<'a> {
     /// is being replaced, and of backup repositories.
     fn add_other_claims(&mut self) {
         let world = self.world;
-        let pods = world.pods_in(self.namespace);
+        // A claim that a lasting pod mounts is of another component. A Job or a bare pod only works on the data, as an upgrade does.
+        let pods = world
+            .pods_in(self.namespace)
+            .filter(|pod| pod.controller.as_ref().is_some_and(|owner| owner.kind != "Job"));
         let mounted: BTreeSet<&SharedStr> = pods.flat_map(|pod| pod.claims.iter()).collect();
         let volumes = self.databases.values().flat_map(|data| &data.volumes);
         let known: BTreeSet<SharedStr> = volumes.map(|volume| volume.claim.clone()).collect();

@@ -16,7 +16,7 @@ use crate::guard::policy::{PolicySet, Reason};
 use crate::model::inventory::STOPPED_BY_STOP;
 use crate::run::state::STOP_REASON;
 use crate::run::supervise::attempt::{Attempt, StopError, StopErrorKind};
-use crate::run::supervise::stop::{STOPPED_BY, StopCause, StopMethod};
+use crate::run::supervise::stop::{STOPPED_BY, StopCause, StopMethod, restart_patch};
 
 fn method(chaos: &Value) -> StopMethod {
     let cluster = Cluster::with(std::slice::from_ref(chaos));
@@ -245,4 +245,16 @@ fn name_of_an_object_is_quoted_for_a_shell() {
         let command = Command::default().object(object(&super::pod(name)).reference());
         assert_eq!(command.plain(), expected);
     }
+}
+
+#[test]
+fn suspended_job_of_a_cron_job_is_restarted_too() {
+    let suspended = |object: &Value| with_spec(object, &json!({"suspend": true}));
+    let parent = suspended(&labelled(&cron_job("nightly")));
+    let child = suspended(&super::owned(&job("nightly-1"), &parent));
+    let cluster = Cluster::with(&[parent, child]);
+
+    let existing = cluster.chaos();
+    let restarted = existing.iter().filter_map(|chaos| restart_patch(chaos, &existing));
+    assert_eq!(restarted.filter(|patch| patch["spec"]["suspend"] == false).count(), 2);
 }

@@ -367,6 +367,19 @@ fn scale_down_without_an_operator_may_not_delete_the_claim_of_the_primary() {
 }
 
 #[test]
+fn claim_that_only_the_job_of_an_upgrade_mounts_is_still_the_primarys() {
+    let job = json!({"apiVersion": "batch/v1", "kind": "Job", "name": "orders-1-major-upgrade", "controller": true});
+    let pod = json!({"metadata": {"ownerReferences": [job]}, "status": {"phase": "Succeeded"},
+        "spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "orders-1"}}]}});
+    let world = World::cnpg(2).without("Pod", "").and(in_shop("v1", "Pod", "upgrade", &pod));
+
+    // The operator clones the standby anew from the upgraded primary.
+    let standby = world.get(CLAIM, "orders-2");
+    assert_allowed(&world.judge(&by(OPERATOR, deletion(&standby))));
+    assert_denied(&world.delete(CLAIM, "orders-1"), "Cluster shop/orders");
+}
+
+#[test]
 fn only_claim_holds_the_data_whatever_its_name() {
     let labels = json!({"app.kubernetes.io/name": "postgresql"});
     let template = json!({"metadata": {"labels": labels}});

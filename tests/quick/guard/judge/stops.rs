@@ -303,6 +303,22 @@ fn scoped_stop_denies_chaos_by_its_targets() {
 }
 
 #[test]
+fn labelled_program_without_a_known_fault_is_in_every_scope() {
+    // With a role binding in the cluster, the program's account is known to have no permissions.
+    let binding = json!({"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "ClusterRoleBinding",
+        "metadata": {"name": "admins"}, "roleRef": {"kind": "ClusterRole", "name": "admin"}, "subjects": []});
+    let database = json!({"database": {"kind": "StatefulSet", "namespace": "db", "name": "pg"}});
+
+    for spec in [json!({}), json!({"scope": database})] {
+        let world = world(&[own_resource("EmergencyStop", &spec), binding.clone()]);
+        for program in [pod(), job(), cron_job()] {
+            let request = create("jane", &labelled(&program));
+            assert_eq!(denial(&world, &policies(&[]), &request), STOPPED, "{spec}: {program}");
+        }
+    }
+}
+
+#[test]
 fn stop_allows_the_bookkeeping_of_controllers() {
     let injected = recorded(&failure(), "pg-1", "Injected");
     let finalizer = json!({"finalizers": ["chaos-mesh/records"]});
