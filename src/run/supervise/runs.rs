@@ -5,6 +5,11 @@ use crate::api::stop::{StopState, StoppedObject};
 use crate::base::advice::{Command, Shell, command};
 use crate::base::object::ObjectRef;
 
+/// Whether a run is in a phase in which its fault can be in effect.
+pub(crate) fn may_have_fault(status: &ExperimentRunStatus) -> bool {
+    (RunPhase::Injecting..=RunPhase::Reverting).contains(&status.phase)
+}
+
 /// Describes a run in the scope of a stop. `objects` are the chaos objects in that scope: a fault
 /// that has one ends with it, even while the controller is down.
 pub(crate) fn progress(
@@ -17,17 +22,19 @@ pub(crate) fn progress(
         .filter(|entry| is_object_of(status, entry))
         .any(|it| it.state != StopState::Stopped);
     let has_changes = status.undo.iter().any(|it| !it.done);
-    let (state, message) = match status.phase {
-        phase if phase < RunPhase::Injecting => (StopState::Stopped, "injected nothing"),
-        phase if phase <= RunPhase::Reverting && has_changes => (
+    let (state, message) = if status.phase < RunPhase::Injecting {
+        (StopState::Stopped, "injected nothing")
+    } else if may_have_fault(status) && has_changes {
+        (
             StopState::Stopping,
             "waiting for the firebreak controller to revert the changes in status.undo",
-        ),
-        phase if phase <= RunPhase::Reverting && is_live => {
-            (StopState::Stopping, "waiting for its chaos object")
-        }
-        _ => (StopState::Stopped, "no fault is in effect"),
+        )
+    } else if may_have_fault(status) && is_live {
+        (StopState::Stopping, "waiting for its chaos object")
+    } else {
+        (StopState::Stopped, "no fault is in effect")
     };
+
     // These are the controller's own requests, so they do no harm if it gets there first.
     let reverts = status.undo.iter().filter(|undo| !undo.done).filter_map(revert_command);
     let command = reverts

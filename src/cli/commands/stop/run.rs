@@ -8,10 +8,10 @@ use tokio::time::{Instant, sleep};
 
 use super::progress::POLL_INTERVAL;
 use crate::api::experiment::ExperimentRun;
-use crate::api::experiment::status::RunPhase;
 use crate::cli::inputs::live_runs::is_finished;
 use crate::cli::inputs::lookup::{NamespacedName, with_timeout};
 use crate::cli::terminal::Outcome;
+use crate::run::supervise::runs::may_have_fault;
 
 /// Waits until the fault of an aborted run has ended, and until the timeout at most.
 pub(super) async fn follow(
@@ -30,7 +30,7 @@ pub(super) async fn follow(
 
     let runs: Api<ExperimentRun> = Api::namespaced(client, &name.namespace);
     let started = Instant::now();
-    while may_have_fault(&run) {
+    while run.status.as_ref().is_some_and(may_have_fault) {
         if started.elapsed() >= timeout {
             writeln!(
                 out,
@@ -49,9 +49,4 @@ pub(super) async fn follow(
 
     writeln!(out, "no fault of it is in effect")?;
     Ok(Outcome::Fine)
-}
-
-fn may_have_fault(run: &ExperimentRun) -> bool {
-    let phase = run.status.as_ref().map(|status| status.phase).unwrap_or_default();
-    (RunPhase::Injecting..=RunPhase::Reverting).contains(&phase)
 }

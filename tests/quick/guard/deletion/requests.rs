@@ -373,7 +373,7 @@ fn claim_that_only_the_job_of_an_upgrade_mounts_is_still_the_primarys() {
         "spec": {"volumes": [{"persistentVolumeClaim": {"claimName": "orders-1"}}]}});
     let world = World::cnpg(2).without("Pod", "").and(in_shop("v1", "Pod", "upgrade", &pod));
 
-    // The operator clones the standby anew from the upgraded primary.
+    // The operator clones the standby again from the upgraded primary.
     let standby = world.get(CLAIM, "orders-2");
     assert_allowed(&world.judge(&by(OPERATOR, deletion(&standby))));
     assert_denied(&world.delete(CLAIM, "orders-1"), "Cluster shop/orders");
